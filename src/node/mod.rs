@@ -11,5 +11,6 @@ pub mod lifecycle;
 pub mod listeners;
 pub mod logs;
 pub mod ops;
+mod replay;
 #[cfg(test)]
 mod temporary_store;

@@ -9,6 +9,7 @@ mod mask;
 mod process;
 mod remote;
 mod responses;
+mod routing;
 mod schema;
 mod secrets;
 mod serve;
@@ -75,6 +76,9 @@ pub enum Command {
     /// Test flows before you apply them.
     #[command(subcommand)]
     Flow(flow::Flow),
+    /// Simulate routing with recorded traffic or a CSV file.
+    #[command(subcommand)]
+    Routing(routing::Routing),
     /// Test masking rules against sample text.
     #[command(subcommand)]
     Mask(mask::Mask),
@@ -287,6 +291,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Option<String>) -> Box<dyn
         Command::Export(options) => center::export(&options),
         Command::Responses(command) => responses::run(&command),
         Command::Flow(command) => flow::run(command),
+        Command::Routing(command) => routing::run(&command),
         Command::Mask(command) => mask::run(&command),
         Command::Cluster(command) => cluster::run(&command),
         Command::Schema(command) => schema::run(command),

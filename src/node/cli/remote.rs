@@ -3,6 +3,7 @@
 use anyhow::{Context as _, bail};
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use super::Remote;
 
@@ -65,6 +66,12 @@ impl Node {
             response.headers().get("etag").and_then(|tag| tag.to_str().ok()).map(|tag| tag.trim_matches('"'));
         let number = tag.and_then(|tag| tag.parse().ok()).context("the node's response has no version")?;
         Ok((number, response.text().await?))
+    }
+
+    /// Reads JSON.
+    pub async fn get<T: DeserializeOwned>(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<T> {
+        let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
+        Ok(self.send(self.client.get(format!("{}{path}?{query}", self.url))).await?.json().await?)
     }
 
     /// Applies a text that was made from `base`; answers the new version.

@@ -8,6 +8,7 @@ pub mod cluster;
 pub mod drill;
 mod probes;
 mod problem;
+mod replay;
 mod responses;
 #[cfg(test)]
 mod tests;
@@ -138,7 +139,7 @@ impl Ops {
 }
 
 fn admin_routes() -> Router<Ops> {
-    configuration_api().0.merge(drill::routes()).merge(cluster::routes())
+    configuration_api().0.merge(drill::routes()).merge(cluster::routes()).merge(replay::routes())
 }
 
 fn configuration_api() -> (Router<Ops>, OpenApi) {

@@ -383,6 +383,13 @@ pub trait StaffRouter: SessionRouter + access::Accounts + parking::ParkingLists 
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
+    /// The stored events that changed an agent's availability, on the days that overlap a period.
+    fn agent_availability(
+        &self,
+        agent: AgentId,
+        period: (Time, Time),
+    ) -> Wait<Result<Vec<AgentEvent>, RequestError>>;
+
     /// Streams the new events of an agent's journal to the mailbox. The caller reads the current state with
     /// [`StaffRouter::agent`] after attaching. While attached, the device counts as connected.
     fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;

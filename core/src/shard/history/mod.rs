@@ -1,6 +1,7 @@
 //! What lies behind the events in memory: reads of journals and records, lists of records, workbins, threads
 //! and retries of old inputs. Returns only what an owner's chain or a record names.
 
+pub mod agent_days;
 #[deny(clippy::wildcard_enum_match_arm)]
 pub mod idempotency;
 pub mod reading;

@@ -176,7 +176,11 @@ pub async fn find_recorded(
     Ok(None)
 }
 
-async fn record_part(store: &dyn Rows, id: &JournalId, part: u32) -> Result<Vec<(Seq, Vec<u8>)>, ReadError> {
+pub(super) async fn record_part(
+    store: &dyn Rows,
+    id: &JournalId,
+    part: u32,
+) -> Result<Vec<(Seq, Vec<u8>)>, ReadError> {
     let slice = Slice {
         table: Table::Records,
         partition: keys::journal(id).into(),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::agent::event::AgentEvent;
 use crate::center::Person;
 use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
@@ -12,10 +13,10 @@ use crate::shard::api::{
     ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
     StaffRouter, Wait,
 };
-use crate::shard::history::{threads, workbins};
+use crate::shard::history::{agent_days, threads, workbins};
 use crate::shard::services::NodeServices;
 use crate::store::contacts::ContactReader;
-use crate::types::{AgentId, SessionId, WorkbinId};
+use crate::types::{AgentId, SessionId, Time, WorkbinId};
 
 /// The router of a process that has a node's services. It is one for staff.
 pub trait NodeRouter: SessionRouter {
@@ -37,6 +38,17 @@ pub trait NodeRouter: SessionRouter {
 impl<R: NodeRouter> StaffRouter for R {
     fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
         self.attach_device(agent, device, to)
+    }
+
+    fn agent_availability(
+        &self,
+        agent: AgentId,
+        period: (Time, Time),
+    ) -> Wait<Result<Vec<AgentEvent>, RequestError>> {
+        let rows = self.services().rows.clone();
+        Box::pin(async move {
+            agent_days::availability(&*rows, &agent, period).await.map_err(|_| RequestError::Unknown)
+        })
     }
 
     fn detach_agent(&self, agent: &AgentId, to: &Mailbox) {

@@ -5,6 +5,7 @@ mod capacity;
 mod collaboration;
 mod contacts;
 mod embedding;
+mod replay;
 mod routing;
 mod scenes;
 mod tags;

@@ -1,0 +1,88 @@
+//! Reads when an agent was signed in, ready or busy elsewhere, for the routing replay. The current day is
+//! read from the store and not from its owner, so it may end with an event that is never published. No
+//! decision may depend on it.
+
+use super::reading::{self, Opened, record_part};
+use crate::agent::event::{AgentEvent, AgentEventKind};
+use crate::limits;
+use crate::store::journal::Epoch;
+use crate::store::journal::adopt::{Read, Verdict, adopt};
+use crate::store::rows::{ReadError, Rows};
+use crate::store::{self, codec};
+use crate::types::{AgentId, JournalId, Seq, Time};
+
+/// The most days that are searched, counted back from the current one.
+const DAYS_MAX: usize = 5_000;
+
+/// The events that changed an agent's availability, oldest first, of all days that overlap `from..to`.
+///
+/// # Errors
+/// The store does not respond, or an event cannot be decoded.
+pub async fn availability(
+    rows: &dyn Rows,
+    agent: &AgentId,
+    (from, to): (Time, Time),
+) -> Result<Vec<AgentEvent>, ReadError> {
+    let Opened::Journal(current @ JournalId::Agent(_, run), read, _) = reading::day(rows, agent).await?
+    else {
+        return Ok(Vec::new());
+    };
+    let mut days = vec![open_day(rows, &current, &read).await?];
+    days.retain(|events| events.first().is_some_and(|opened| opened.at < to));
+    for run in (1..run).rev().take(DAYS_MAX) {
+        let id = JournalId::Agent(agent.clone(), run);
+        let Some(record) = store::reading::proof(rows, &id).await? else { break };
+        let day = codec::decode_agent(&record.state).map_err(|error| ReadError(error.to_string()))?;
+        if day.last_at() < from {
+            break;
+        }
+        if day.saved().opened_at < to {
+            days.push(archived_day(rows, &id, record.parts).await?);
+        }
+    }
+    Ok(days.into_iter().rev().flatten().collect())
+}
+
+async fn open_day(rows: &dyn Rows, id: &JournalId, read: &Read) -> Result<Vec<AgentEvent>, ReadError> {
+    let Verdict::Adopted(adopted) = adopt(read, Epoch(u64::MAX)) else { return Ok(Vec::new()) };
+    let (mut events, mut at) = (Vec::new(), Seq(0));
+    while at < adopted.last {
+        let page =
+            store::reading::rows(rows, id, &adopted.chain, (at, adopted.last), limits::PAGE_EVENTS).await?;
+        let Some((last, _)) = page.last() else { break };
+        at = *last;
+        for (seq, stored) in &page {
+            events.extend(decode(*seq, &stored.body)?);
+        }
+    }
+    Ok(events)
+}
+
+async fn archived_day(rows: &dyn Rows, id: &JournalId, parts: u32) -> Result<Vec<AgentEvent>, ReadError> {
+    let mut events = Vec::new();
+    for part in 1..=parts {
+        for (seq, body) in record_part(rows, id, part).await? {
+            events.extend(decode(seq, &body)?);
+        }
+    }
+    Ok(events)
+}
+
+/// The event, if it concerns availability.
+fn decode(seq: Seq, body: &[u8]) -> Result<Option<AgentEvent>, ReadError> {
+    let event = codec::decode_agent_event(seq, body).map_err(|error| ReadError(error.to_string()))?;
+    Ok(match event.what {
+        AgentEventKind::Opened { .. }
+        | AgentEventKind::SignedIn { .. }
+        | AgentEventKind::SignedOut { .. }
+        | AgentEventKind::State { .. }
+        | AgentEventKind::BusySet { .. }
+        | AgentEventKind::BusyEnded { .. } => Some(event),
+        AgentEventKind::Reserved { .. }
+        | AgentEventKind::Offered { .. }
+        | AgentEventKind::Engaged { .. }
+        | AgentEventKind::Released { .. }
+        | AgentEventKind::Ended { .. }
+        | AgentEventKind::Unknown(_) => None,
+    })
+}

@@ -1,0 +1,84 @@
+//! An agent's journal in a replay: the real state machine, without storage and always connected.
+
+use super::Shift;
+use crate::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
+use crate::agent::{AgentDay, AgentEffect, CarriedOver, DevicePresence, EXTERNAL_TTL_MAX};
+use crate::center::Center;
+use crate::limits;
+use crate::types::routing::Availability;
+use crate::types::{AgentId, MessageId, Seq, Time};
+
+const DEVICE: &str = "replay";
+
+#[derive(Debug)]
+pub(super) struct Journal {
+    day: AgentDay,
+    presence: DevicePresence,
+}
+
+impl Journal {
+    pub(super) fn new(agent: AgentId) -> Self {
+        let mut presence = DevicePresence::default();
+        presence.connected(DEVICE, Time(0));
+        Self { day: AgentDay::new(agent, 1), presence }
+    }
+
+    pub(super) const fn agent(&self) -> &AgentId {
+        self.day.agent()
+    }
+
+    /// Whether the journal accepted the input.
+    pub(super) fn input(&mut self, input: &AgentInput, center: &Center, now: Time) -> bool {
+        let Ok(decision) = self.day.decide(&mut self.presence, input, center, now) else { return false };
+        decision.drafts.into_iter().for_each(|draft| self.append(draft.what, now));
+        if self.day.ended().is_some() {
+            let next = AgentDay::new(self.agent().clone(), self.day.run().saturating_add(1));
+            let ended = std::mem::replace(&mut self.day, next);
+            if !ended.signed_in().is_empty() || !ended.carried_over().is_empty() {
+                ended.next_day().into_iter().for_each(|what| self.append(what, now));
+            }
+        }
+        true
+    }
+
+    /// Sends the acts that bring the agent into this state.
+    pub(super) fn change(&mut self, shift: &Shift, center: &Center, now: Time) {
+        let (device, work) = (DEVICE.to_owned(), "external".to_owned());
+        let mut acts = Vec::new();
+        if shift.signed_in {
+            if self.day.seq() == Seq(0) {
+                self.append(self.day.open_event(CarriedOver::default()), now);
+            }
+            acts.push(AgentAct::SignIn { device, capacity: shift.capacity, queues: shift.queues.clone() });
+            acts.push(AgentAct::State { ready: shift.ready, reason: None });
+        } else {
+            acts.push(AgentAct::SignOut { device });
+        }
+        acts.push(match shift.external.min(limits::AGENT_CAPACITY_MAX) {
+            0 => AgentAct::EndBusy { work },
+            weight => AgentAct::SetBusy { work, weight: Some(weight), ttl: EXTERNAL_TTL_MAX },
+        });
+        for act in acts {
+            self.input(&AgentInput::Request { id: MessageId(DEVICE.to_owned()), act }, center, now);
+        }
+    }
+
+    /// What the journal announces to the matchmaker; `None` while the agent is signed out.
+    pub(super) fn availability(&self, now: Time) -> Option<Availability> {
+        self.day.effects(now).into_iter().find_map(|effect| match effect.want {
+            AgentEffect::Announce(available) => Some(available),
+            AgentEffect::Gone
+            | AgentEffect::Tell { .. }
+            | AgentEffect::Check { .. }
+            | AgentEffect::SealDay => None,
+        })
+    }
+
+    pub(super) fn next_wake(&self, now: Time) -> Option<Time> {
+        self.day.next_wake(&self.presence, now)
+    }
+
+    fn append(&mut self, what: AgentEventKind, at: Time) {
+        self.day.apply(&AgentEvent { seq: self.day.seq().next(), at, id: None, what });
+    }
+}

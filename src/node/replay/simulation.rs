@@ -1,0 +1,260 @@
+//! The discrete-event loop of a replay. It connects the matchmaker with agents' journals, and stands in for
+//! the sessions: every offer is accepted at once.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::journal::Journal;
+use super::{Answer, Ending, Outcome, Roster, Wait};
+use crate::agent::event::AgentInput;
+use crate::center::{Agent, Center, Service, StaffRole, level};
+use crate::routing::{Matchmaker, Proposal};
+use crate::session::event::ReservationCommand;
+use crate::session::requirements;
+use crate::types::routing::{Preference, RoutingRequest};
+use crate::types::{AgentId, Purpose, ReservationId, SessionId, Terms, Time};
+
+/// Customers still count as waiting if nobody arrives, leaves or is concluded for this long.
+const STALLED_AFTER: u64 = 2 * 86_400_000;
+/// The handle time of an unanswered customer if nobody at all was answered.
+pub const DEFAULT_HANDLE: u64 = 300_000;
+
+/// Steps at the same time run in this order, so a customer is answered rather than lost in a tie.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Step {
+    Conclude { agent: usize, reservation: ReservationId },
+    Wake { agent: usize },
+    Change { agent: usize, shift: usize },
+    Arrive { wait: usize },
+    Match,
+    Abandon { wait: usize },
+}
+
+/// The agents as they are simulated. One who is in `center` gets its capacity and queues. Any other keeps
+/// the recorded ones, and is added to `center` as a member of all units.
+pub fn staff(center: &mut Center, recorded: &[Roster]) -> Vec<Roster> {
+    let mut rosters = recorded.to_vec();
+    let units: Vec<String> = center.units.keys().cloned().collect();
+    for roster in &mut rosters {
+        let name = AgentId(roster.agent.clone());
+        let Some(agent) = center.agents.get(&name) else {
+            let (units, roles, skills) = (units.clone(), vec![StaffRole::Agent], roster.skills.clone());
+            center.agents.insert(name, Agent { units, roles, skills, ..Agent::default() });
+            continue;
+        };
+        for shift in &mut roster.shifts {
+            (shift.capacity, shift.queues) = (agent.capacity, agent.serves().to_vec());
+        }
+    }
+    rosters
+}
+
+/// The simulated outcome of each wait. `progress` is called once for each that ends.
+#[must_use]
+pub fn run(center: &Center, waits: &[Wait], rosters: &[Roster], progress: &dyn Fn()) -> Vec<Outcome> {
+    let mut simulation = Simulation::new(center, waits, rosters);
+    let mut open = waits.len();
+    while let Some((at, step)) = simulation.steps.pop_first() {
+        if simulation.open == 0 || at > simulation.active_until.plus(STALLED_AFTER) {
+            break;
+        }
+        simulation.now = at;
+        simulation.step(step);
+        (simulation.open..open).for_each(|_| progress());
+        open = simulation.open;
+    }
+    let end = simulation.active_until;
+    let waiting =
+        |wait: &Wait| Outcome { ending: Ending::Waiting, wait: end.since(Time(wait.arrives)), answer: None };
+    simulation
+        .outcomes
+        .into_iter()
+        .zip(waits)
+        .map(|(known, wait)| known.unwrap_or_else(|| waiting(wait)))
+        .collect()
+}
+
+struct Simulation<'a> {
+    center: Arc<Center>,
+    /// For customers whose service is unknown.
+    default_service: Service,
+    waits: &'a [Wait],
+    rosters: &'a [Roster],
+    matchmaker: Matchmaker,
+    journals: Vec<Journal>,
+    agents: BTreeMap<AgentId, usize>,
+    /// The median handle time by queue, and of all queues under `None`.
+    medians: BTreeMap<Option<&'a str>, u64>,
+    steps: BTreeSet<(Time, Step)>,
+    outcomes: Vec<Option<Outcome>>,
+    /// The number of waits without an outcome.
+    open: usize,
+    reservations: u128,
+    now: Time,
+    /// The last arrival, abandonment or conclusion that is known.
+    active_until: Time,
+}
+
+impl<'a> Simulation<'a> {
+    fn new(center: &Center, waits: &'a [Wait], rosters: &'a [Roster]) -> Self {
+        let center = Arc::new(Center { level: level::NEWEST, ..center.clone() });
+        let arrivals =
+            waits.iter().enumerate().map(|(wait, known)| (Time(known.arrives), Step::Arrive { wait }));
+        let changes = rosters.iter().enumerate().flat_map(|(agent, roster)| {
+            roster
+                .shifts
+                .iter()
+                .enumerate()
+                .map(move |(shift, known)| (Time(known.at), Step::Change { agent, shift }))
+        });
+        let names = || rosters.iter().map(|roster| AgentId(roster.agent.clone()));
+        Self {
+            matchmaker: Matchmaker::new(Arc::clone(&center)),
+            center,
+            default_service: Service::default(),
+            waits,
+            rosters,
+            journals: names().map(Journal::new).collect(),
+            agents: names().zip(0..).collect(),
+            medians: medians(waits),
+            steps: arrivals.chain(changes).collect(),
+            outcomes: vec![None; waits.len()],
+            open: waits.len(),
+            reservations: 0,
+            now: Time(0),
+            active_until: Time(waits.iter().map(|wait| wait.arrives).max().unwrap_or(0)),
+        }
+    }
+
+    fn step(&mut self, step: Step) {
+        match step {
+            Step::Conclude { agent, reservation } => {
+                self.command(agent, reservation, ReservationCommand::Release)
+            }
+            Step::Wake { agent } => {
+                self.journals[agent].input(&AgentInput::Clock, &self.center, self.now);
+                self.announce(agent);
+            }
+            Step::Change { agent, shift } => {
+                self.journals[agent].change(&self.rosters[agent].shifts[shift], &self.center, self.now);
+                self.announce(agent);
+            }
+            Step::Arrive { wait } => self.arrive(wait),
+            Step::Abandon { wait } => self.end(wait, Ending::Abandoned, None),
+            Step::Match => return self.match_all(),
+        }
+        self.steps.insert((self.now, Step::Match));
+    }
+
+    fn arrive(&mut self, index: usize) {
+        let wait = &self.waits[index];
+        let queue = self.center.queues.get(&wait.queue);
+        let service = self.center.services.get(&wait.service);
+        let mut required = requirements(&self.center, service.unwrap_or(&self.default_service), &wait.queue);
+        let prefer = wait.prefer.clone().zip(queue.and_then(|queue| queue.prefer_for));
+        required.prefer = prefer.map(|(agent, duration)| Preference { agent: AgentId(agent), duration });
+        let request = RoutingRequest {
+            queue: wait.queue.clone(),
+            priority: wait.priority.or(queue.map(|queue| queue.priority)).unwrap_or(0),
+            since: Time(wait.since),
+            // Offers are accepted at once, so any valid timeout will do for a queue that was removed.
+            offer_timeout: 1_000,
+            unit: service.map(|service| service.unit.clone()),
+            requirements: required,
+            queued_at: Some(self.now),
+            ..RoutingRequest::default()
+        };
+        self.matchmaker.register(session(index), request, self.now);
+        if let Some(patience) = wait.patience {
+            self.steps.insert((self.now.plus(patience), Step::Abandon { wait: index }));
+        }
+    }
+
+    fn match_all(&mut self) {
+        loop {
+            let mut draw = || {
+                self.reservations += 1;
+                ReservationId(self.reservations)
+            };
+            let proposals = self.matchmaker.matches(self.now, &mut draw);
+            if proposals.is_empty() {
+                break;
+            }
+            proposals.into_iter().for_each(|proposal| self.assign(proposal));
+        }
+        if let Some(at) = self.matchmaker.next_wake() {
+            self.steps.insert((at.max(self.now.plus(1)), Step::Match));
+        }
+    }
+
+    fn assign(&mut self, proposal: Proposal) {
+        let Proposal { reservation, session, agent: name, queue, deadline, weight, .. } = proposal;
+        let terms = Terms::new(weight, Purpose::Offer);
+        let reserve = AgentInput::Reserve { reservation, session, queue, deadline, terms };
+        let agent = self.agents.get(&name).copied();
+        let Some(agent) = agent.filter(|agent| self.journals[*agent].input(&reserve, &self.center, self.now))
+        else {
+            return self.matchmaker.denied(reservation, self.now);
+        };
+        self.matchmaker.reserved(reservation);
+        let index = index_of(session);
+        let wait = &self.waits[index];
+        let median =
+            || self.medians.get(&Some(wait.queue.as_str())).or_else(|| self.medians.get(&None)).copied();
+        let handle = wait.handle.or_else(median).unwrap_or(DEFAULT_HANDLE);
+        self.end(index, Ending::Answered, Some(Answer { agent: name.0, weight, handle }));
+        self.command(agent, reservation, ReservationCommand::Engage);
+        self.steps.insert((self.now.plus(handle), Step::Conclude { agent, reservation }));
+        self.active_until = self.active_until.max(self.now.plus(handle));
+    }
+
+    fn end(&mut self, index: usize, ending: Ending, answer: Option<Answer>) {
+        if self.outcomes[index].is_none() {
+            self.matchmaker.withdraw(session(index).into(), self.now);
+            let wait = self.now.since(Time(self.waits[index].arrives));
+            self.outcomes[index] = Some(Outcome { ending, wait, answer });
+            self.open -= 1;
+            self.active_until = self.active_until.max(self.now);
+        }
+    }
+
+    fn command(&mut self, agent: usize, reservation: ReservationId, errand: ReservationCommand) {
+        let input = AgentInput::Errand { reservation, errand, missed: false };
+        self.journals[agent].input(&input, &self.center, self.now);
+        self.announce(agent);
+    }
+
+    fn announce(&mut self, agent: usize) {
+        let journal = &self.journals[agent];
+        match journal.availability(self.now) {
+            Some(available) => self.matchmaker.announce(journal.agent(), available),
+            None => self.matchmaker.gone(journal.agent()),
+        }
+        if let Some(at) = journal.next_wake(self.now) {
+            self.steps.insert((at.max(self.now.plus(1)), Step::Wake { agent }));
+        }
+    }
+}
+
+/// Ids sort like the waits, so customers who arrive at the same time are served in the input's order.
+fn session(index: usize) -> SessionId {
+    SessionId((index as u128).to_be_bytes())
+}
+
+fn index_of(session: SessionId) -> usize {
+    usize::try_from(u128::from_be_bytes(session.0)).unwrap_or(usize::MAX)
+}
+
+fn medians(waits: &[Wait]) -> BTreeMap<Option<&str>, u64> {
+    let mut handles: BTreeMap<Option<&str>, Vec<u64>> = BTreeMap::new();
+    for wait in waits {
+        for key in [None, Some(wait.queue.as_str())] {
+            handles.entry(key).or_default().extend(wait.handle);
+        }
+    }
+    let median = |(key, mut all): (_, Vec<u64>)| {
+        all.sort_unstable();
+        Some((key, *all.get(all.len() / 2)?))
+    };
+    handles.into_iter().filter_map(median).collect()
+}

@@ -1,0 +1,200 @@
+//! `holdfast routing replay`, with CSV files and with a node's recorded traffic.
+
+use std::path::Path;
+
+use serde_json::json;
+
+use super::capacity::{PHONE_KEY, center};
+use crate::support::http::ask;
+use crate::support::node::{KEY, Plan, holdfast, run};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Desk};
+
+/// For two agents. Customer 3 gives up, 4 is answered at the last moment, and 6 is more than a day later.
+const DAY: &str = "id,arrives_ms,handle_ms,patience_ms,outcome,wait_ms
+1,0,300000,60000,answered,0
+2,10000,240500,600000,answered,0
+3,20000,180000,30000,abandoned,30000
+4,200000,120000,50500,answered,50500
+5,210000,90000000,,answered,90000
+6,90000000,1000,0,answered,0
+";
+
+/// The exit code, the output and errors, and the file that `--customers` wrote.
+async fn replay(csv: impl AsRef<[u8]>, center: Option<&str>, options: &str) -> (i32, String, String) {
+    let directory = tempfile::tempdir().unwrap();
+    std::fs::write(directory.path().join("day.csv"), csv).unwrap();
+    let mut command = holdfast();
+    command.current_dir(directory.path()).args([
+        "routing",
+        "replay",
+        "--csv",
+        "day.csv",
+        "--customers",
+        "out.csv",
+    ]);
+    if let Some(center) = center {
+        std::fs::write(directory.path().join("center.toml"), center).unwrap();
+        command.args(["--center", "center.toml"]);
+    }
+    command.args(options.split_whitespace());
+    let output = run(command).await;
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    (
+        output.status.code().unwrap(),
+        text,
+        std::fs::read_to_string(directory.path().join("out.csv")).unwrap_or_default(),
+    )
+}
+
+/// The outcome, wait and agent of each customer.
+fn results(customers: &str) -> Vec<String> {
+    customers
+        .lines()
+        .skip(1)
+        .map(|line| line.split(',').skip(3).take(3).collect::<Vec<_>>().join(" "))
+        .collect()
+}
+
+#[tokio::test]
+async fn a_day_gives_the_same_results_however_it_was_saved() {
+    let (code, output, customers) = replay(DAY, None, "--agents 2").await;
+    assert_eq!(code, 0, "{output}");
+    assert!(output.contains("6 of 6 customers have the same outcome and wait"), "{output}\n{customers}");
+    assert!(output.contains("Assumptions:"), "{output}");
+    let semicolons = format!("\u{feff}sep=;\r\n{}\r\n;;;;;\r\n", DAY.replace(',', ";").replace('\n', "\r\n"));
+    let tabs = format!("\u{feff}{}", DAY.replace(',', "\t").replace("arrives_ms", "\"Arrives MS\""));
+    let utf_16: Vec<u8> = tabs.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for variant in [semicolons.into_bytes(), utf_16, DAY.replace('\n', "\r").into_bytes()] {
+        assert_eq!(replay(variant, None, "--agents 2").await, (0, output.clone(), customers.clone()));
+    }
+    let (_, _, customers) = replay("arrives_s;handle_s\n0;2,5\n0,25;1\n", None, "--agents 1").await;
+    assert_eq!(results(&customers), ["answered 0 agent-1", "answered 2250 agent-1"]);
+}
+
+/// `HOLDFAST_TEST_REPLAY_CSV` may name the results of another simulator for 8 agents, in the columns of [`DAY`].
+#[tokio::test]
+async fn the_results_agree_with_a_first_come_first_served_queue() {
+    let (mut free_at, mut day) = ([0_u64; 8], DAY.lines().next().unwrap().to_owned());
+    for id in 1..=500_u64 {
+        let (arrives, handle, patience) =
+            (id * 30_000 + id * 7_919 % 29_000, id * 104_729 % 500_000, id * 611_953 % 120_000);
+        let agent = free_at.iter_mut().min().unwrap();
+        let wait = agent.saturating_sub(arrives);
+        let result =
+            if wait <= patience { format!("answered,{wait}") } else { format!("abandoned,{patience}") };
+        if wait <= patience {
+            *agent = arrives + wait + handle;
+        }
+        day += &format!("\n{id},{arrives},{handle},{patience},{result}");
+    }
+    assert!(day.contains("abandoned"));
+    let outside =
+        std::env::var_os("HOLDFAST_TEST_REPLAY_CSV").map(|file| std::fs::read_to_string(file).unwrap());
+    for day in [day].into_iter().chain(outside) {
+        let count = day.lines().count() - 1;
+        let (_, output, _) = replay(day, None, "--agents 8").await;
+        assert!(output.contains(&format!("\n{count} of {count} customers have the same")), "{output}");
+    }
+}
+
+#[tokio::test]
+async fn the_configuration_sets_weights_cooldown_and_skills() {
+    let end = "skills = { contracts = 1 }\n[skill.contracts]\n[service.heavy]\nunit = 'demo'\nqueue = 'support'\nweight = 2\n";
+    let day = "service,arrives_s,handle_s\nheavy,0,60\nheavy,1,60\n";
+    let (_, output, customers) = replay(day, Some(&center("cooldown = '10s'", end)), "").await;
+    assert_eq!(results(&customers), ["answered 0 ann", "answered 69000 ann"], "{output}");
+    let relaxed = center("skills = { contracts = 3 }\nrelax_every = '45s'", end);
+    let (_, output, customers) = replay("arrives_s,handle_s\n0,60\n", Some(&relaxed), "").await;
+    assert_eq!(results(&customers), ["answered 90000 ann"], "{output}");
+    let strict = center("skills = { contracts = 3 }", end);
+    let (_, output, customers) = replay("arrives_s,handle_s\n0,60\n", Some(&strict), "").await;
+    assert_eq!(results(&customers), ["waiting 0 "], "{output}");
+}
+
+#[tokio::test]
+async fn an_invalid_file_is_rejected_with_its_line() {
+    let cases = [
+        ("", "day.csv:1: no customers"),
+        ("start,handle_s\n1,2\n", "day.csv:1: the header needs a column `arrives_ms` or `arrives_s`"),
+        ("arrives_s,handle_s,patience\n1,2,3\n", "`patience` needs a unit"),
+        (
+            "arrives_ms;handle_ms\r\n1;2\r\n\r\n1.500;2\r\n",
+            "day.csv:4: `arrives_ms` must be whole milliseconds",
+        ),
+        ("arrives_s,handle_s\n1,-2\n", "day.csv:2: `handle_s` must be a number of seconds"),
+        ("arrives_s,handle_s\n1,\n", "day.csv:2: `handle_s` is empty"),
+        ("arrives_s,handle_s\n1,5,2,5\n", "day.csv:2: 4 values, but the header has 2 columns"),
+    ];
+    for (day, expected) in cases {
+        let (code, output, customers) = replay(day, None, "--agents 1").await;
+        assert!(code == 2 && output.contains(expected) && customers.is_empty(), "{day:?}: {output}");
+    }
+    let (code, output, _) = replay("queue,arrives_s,handle_s\nsuport,1,2\n", Some(&center("", "")), "").await;
+    assert!(code == 2 && output.contains("unknown queue `suport`") && output.contains("support"), "{output}");
+    assert!(replay(DAY, None, "").await.1.contains("add --agents N"));
+}
+
+fn read(directory: &Path, file: &str) -> String {
+    std::fs::read_to_string(directory.join(file)).unwrap()
+}
+
+#[tokio::test]
+async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
+    let node = Plan::new().center(&center("", "")).start().await;
+    let mut started = None;
+    for is_archived in [true, false] {
+        let ann = Agent::sign_in(&node, "ann").await;
+        let mut socket = ann.ready().await;
+        let customer = Customer::create(&node, "chat").await;
+        ann.accept(&mut socket, &customer.session).await;
+        let act = |act: &str| {
+            ann.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&json!({})).send()
+        };
+        started.get_or_insert(act("close").await.good()["at"].as_str().unwrap().to_owned());
+        act("conclude").await.good();
+        socket.find(|frame| (frame["agent"]["load"] == 0).then_some(())).await;
+        if is_archived {
+            ann.ask("POST", "/v1/sign-out").send().await;
+        } else {
+            ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+        }
+    }
+    Customer::create(&node, "chat").await.ask("POST", "/close").json(&json!({})).send().await.good();
+    let started = holdfast::json::time::parse(&started.unwrap()).unwrap();
+    let [from, to] =
+        [-3_600_000, 3_600_000].map(|by| holdfast::json::time::Moment(started.moved(by)).to_string());
+    let path = format!("/routing/waits?from={from}&to={to}");
+    until("three records", || async {
+        (node.admin("GET", &path).send().await.good()["waits"].as_array()?.len() == 3).then_some(())
+    })
+    .await;
+
+    let arguments = ["routing", "replay", "--from", &from, "--to", &to, "--customers", "out.csv"];
+    let output = node.command_line(&arguments).await;
+    let table = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    for side in ["actual", "simulated"] {
+        let expected = ["support", side, "3", "2", "1", "(33.3%)", "0"];
+        assert!(table.lines().any(|line| line.split_whitespace().take(7).eq(expected)), "{table}");
+    }
+    assert_eq!(results(&read(node.scratch(), "out.csv"))[..2], ["answered 0 ann", "answered 0 ann"]);
+    std::fs::write(node.scratch().join("new.toml"), center("", "").replace("capacity = 3", "capacity = 0"))
+        .unwrap();
+    assert!(node.command_line(&[&arguments[..], &["--center", "new.toml"]].concat()).await.status.success());
+    assert!(results(&read(node.scratch(), "out.csv"))[0].starts_with("waiting"));
+
+    for path in [path.clone(), format!("/routing/roster?agent=ann&from={from}&to={to}")] {
+        let url = format!("{}{path}", node.ops());
+        assert_eq!(ask("GET", &url).send().await.status, 401);
+        assert_eq!(ask("GET", &url).bearer(PHONE_KEY).send().await.status, 403);
+    }
+    assert_eq!(node.admin("GET", "/routing/waits?from=2026-01-01&to=2026-03-01").send().await.status, 422);
+
+    let (ops, page) = (node.ops(), include_str!("../../../../docs/contact-center/replay.md"));
+    let day = holdfast::json::time::Moment(started).to_string();
+    let desk = Desk::new();
+    desk.follows(page, &[("http://127.0.0.1:7082", &ops), ("hk_...", KEY), ("$(date -u +%F)", &day[..10])])
+        .await;
+    let (_, output, _) = replay(read(desk.folder(), "day.csv"), None, "--agents 2").await;
+    assert!(page.contains(output.split("\nAssumptions").next().unwrap()), "{output}");
+}
