@@ -1,6 +1,6 @@
 //! The frames of both WebSockets and the payloads of the SSE stream, recorded from one conversation.
 
-use holdfast::json::frames::{RenewedToken, StaffServerFrame};
+use holdfast::json::frames::{RenewedToken, StaffServerFrame, WorkbinAlertJson};
 use holdfast::json::time::Moment;
 use holdfast::types::Time;
 use rustix::process::Signal;
@@ -51,7 +51,7 @@ fn normalized(value: Value) -> Value {
             ("at" | "since" | "until" | "deadline", Value::String(_)) => json!("TIME"),
             ("session" | "reservation", Value::String(_)) => json!("ID"),
             ("title" | "detail" | "advice", Value::String(_)) => json!("TEXT"),
-            ("seq", Value::Number(_)) => json!(0),
+            ("seq" | "idle_s", Value::Number(_)) => json!(0),
             (_, value) => normalized(value),
         };
         (key, value)
@@ -143,5 +143,9 @@ async fn every_server_frame_matches_its_snapshot() {
     // The server renews a token only after 45 minutes.
     let token = RenewedToken { token: "TOKEN".into(), expires_at: Moment(Time(0)) };
     values.push(("staff/token".into(), json!(StaffServerFrame::Token { token })));
+    // An alert needs an asynchronous service, whose tests receive a real one.
+    let (session, workbin) = ("ID".into(), "agent:ann".into());
+    let alert = WorkbinAlertJson { session, workbin, nick: Some("Cleo"), until: Moment(Time(0)) };
+    values.push(("staff/alert".into(), normalized(json!(StaffServerFrame::Alert { alert }))));
     super::assert_snapshot("frames.txt", include_str!("frames.txt"), &values);
 }
