@@ -103,71 +103,78 @@
 	if (m && h && !Array.isArray(h)) h.use(e(m));
 	else if (m) {
 		let n = function(e) {
-			let n = document.createElement("div"), r = document.createElement("button"), i = document.createElement("span"), a = [], o = [], s, c = !1, u = !1, p = !1, m = 0, h = 0, g = (t) => `holdfast.${t}.${e.service}`, _ = (e, t) => {
+			let n = document.createElement("div"), r = document.createElement("button"), i = document.createElement("span"), a = [], o = [], s, c = !1, u = !1, p = !1, m = 0, h = 0, g, _ = (t) => `holdfast.${t}.${e.service}`, v = (e, t) => {
 				try {
-					sessionStorage.setItem(g(e), t ? "1" : "");
+					sessionStorage.setItem(_(e), t ? "1" : "");
 				} catch {}
-			}, v = (e) => {
+			}, y = (e) => {
 				try {
-					return !!sessionStorage.getItem(g(e));
+					return !!sessionStorage.getItem(_(e));
 				} catch {
 					return !1;
 				}
-			}, y = () => {
+			}, b = () => {
 				document.body && !n.isConnected && document.body.append(n), s && !s.isConnected && document.documentElement.append(s);
-			}, b = (e, t) => {
+			}, x = (e, t) => {
 				for (let [n, r] of [...o]) n === e && r(t);
-			}, x = (t) => {
+			}, S = (t) => {
 				c && s?.contentWindow?.postMessage(t, e.origin.origin);
-			}, S = (e) => {
-				a.push(e), x(e);
-			}, C = () => {
+			}, C = (e) => {
+				a.push(e), S(e);
+			}, w = () => {
 				let t = e.label || "Chat with us";
 				s && (s.title = t, f(s, u ? "open" : p ? "peek" : "closed", e)), d(r, e, !u || !c), r.ariaExpanded = `${u}`, r.ariaLabel = t + (m ? ` (${m})` : ""), i.textContent = `${e.label}${m ? ` (${m})` : ""}`.trim();
-			}, w = () => {
+			}, T = () => {
 				let n = s ?? document.createElement("iframe");
-				n.allow = "autoplay", n.src = t(e), s = n, c = !1, y(), setTimeout(() => {
-					!c && s === n && h++ < 5 && w();
+				n.allow = "autoplay", n.src = t(e), s = n, c = !1, b(), setTimeout(() => {
+					!c && s === n && h++ < 5 && T();
 				}, 8e3);
-			}, T = (e) => {
-				e !== u && (u = e, p = !1, e && !s && w(), _("open", e), C(), x({
+			}, E = (e) => {
+				e !== u && (u = e, p = !1, e && !s && T(), v("open", e), w(), S({
 					holdfast: "shown",
 					on: e
-				}), (e && s ? s : r).focus(), b(e ? "open" : "close"));
-			}, E = () => {
-				((u = v("open")) || v("talking")) && w(), y(), C();
-			}, D = {
+				}), (e && s ? s : r).focus(), x(e ? "open" : "close"));
+			}, D = () => {
+				((u = y("open")) || y("talking")) && T(), b(), w();
+			}, O = {
 				ready: () => {
-					c = !0, x({
+					c = !0, S({
 						holdfast: "shown",
 						on: u
-					}), a.forEach(x);
+					}), a.forEach(S);
 				},
-				close: () => T(!1),
-				open: () => T(!0),
+				track: () => {
+					let e = () => document.hidden || S({
+						holdfast: "page",
+						page: location.origin + location.pathname
+					});
+					clearInterval(g), g = setInterval(e, 1e3), e();
+				},
+				close: () => E(!1),
+				open: () => E(!0),
 				peek: ({ on: e }) => {
 					p = !!e;
 				},
 				unread: ({ count: e }) => {
-					m = Number(e) || 0, b("unread", m);
+					m = Number(e) || 0, x("unread", m);
 				},
 				talking: ({ on: e }) => {
-					!!e !== v("talking") && b(e ? "started" : "ended"), _("talking", !!e);
+					!!e !== y("talking") && x(e ? "started" : "ended"), v("talking", !!e);
 				}
 			};
 			addEventListener("message", ({ origin: t, source: n, data: r }) => {
-				s && n === s.contentWindow && t === e.origin.origin && (D[r?.holdfast]?.(r), C());
-			}), n.attachShadow({ mode: "open" }).append(r), r.type = "button", r.append(l(), i), r.onclick = () => T(!u), addEventListener("resize", C), addEventListener("DOMContentLoaded", y);
-			let O = new MutationObserver(y);
-			for (let e of [document, document.documentElement]) O.observe(e, { childList: !0 });
-			return E(), {
-				open: () => T(!0),
-				close: () => T(!1),
-				identify: (e) => S({
+				s && n === s.contentWindow && t === e.origin.origin && (O[r?.holdfast]?.(r), w());
+			}), n.attachShadow({ mode: "open" }).append(r), r.type = "button", r.append(l(), i), r.onclick = () => E(!u), addEventListener("resize", w), addEventListener("DOMContentLoaded", b);
+			let k = new MutationObserver(b);
+			for (let e of [document, document.documentElement]) k.observe(e, { childList: !0 });
+			return D(), {
+				open: () => E(!0),
+				close: () => E(!1),
+				identify: (e) => C({
 					holdfast: "identify",
 					known: e
 				}),
-				set: (e) => S({
+				set: (e) => C({
 					holdfast: "set",
 					data: e
 				}),
@@ -176,7 +183,7 @@
 					return o.push(n), () => void o.splice(o.indexOf(n), 1);
 				},
 				use: (t) => {
-					t.service !== e.service && (e = t, s?.remove(), s = void 0, m = 0, E());
+					t.service !== e.service && (e = t, clearInterval(g), s?.remove(), s = void 0, m = 0, D());
 				}
 			};
 		}(e(m));

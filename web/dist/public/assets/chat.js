@@ -32,33 +32,33 @@ function x(e) {
 function S(e, t) {
 	this.props = e, this.context = t, this.__g = 0;
 }
-function C(e, t) {
+function ee(e, t) {
 	if (t != null) {
 		for (var n; t < e.__k.length; t++) if ((n = e.__k[t]) && n.__e) return n.__e;
 		if (typeof e.type != "function" || e.props.__P) return null;
 	}
-	return e.__ && C(e.__, e.__i + 1);
+	return e.__ && ee(e.__, e.__i + 1);
 }
-function w(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(T);
+function C(t) {
+	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(w);
 }
-function T() {
+function w() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), k(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || C(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, oe(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
-		(a = r.length) && (i || queueMicrotask)(T);
+		(a = r.length) && (i || queueMicrotask)(w);
 	}
 }
-function ee(e, t, n, r, i, a, o, s, c, l, u) {
+function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = E(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = k(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && A(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = D(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
-function E(e, t, n, r, i) {
+function T(e, t, n, r, i) {
 	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = O(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
 	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,21 +66,21 @@ function E(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = C(s)), ce(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), le(s, s));
 	return r;
 }
-function D(e, t, n, r) {
+function E(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = D(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
 		return t;
 	}
-	for (t && !t.parentNode && (t = C(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
+	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function O(e, t, n, r) {
+function D(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function O(e, t, n, r) {
 	}
 	return -1;
 }
-function te(e, t, n) {
+function ne(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function ne(e, t, n, r, i) {
+function re(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || te(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || te(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ne(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || ne(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = re(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function ne(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function re(t) {
+function ie(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function re(t) {
 		}
 	};
 }
-function k(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, b, w, T, E, D, O, te, ne, re, k, oe, A, j, M = n.type;
+function O(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, C, w, T, E, D, ne, re, ie, O, se, k, A, j = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ie(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof M == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof j == "function") {
 		h = s.length;
 		try {
-			if (T = n.props, E = (f = M.prototype) && f.render, D = (f = M.contextType) && i[f.__c], O = f ? D ? D.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (E ? n.__c = g = new M(T, O) : (n.__c = g = new S(T, O), g.constructor = M, g.render = le), D && D.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), E && (g.__s || (g.__s = g.state), M.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, M.getDerivedStateFromProps(T, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
-				if (T !== y && E && !M.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(T, O), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(T, g.__s, O)) {
-					n.__v != r.__v && (g.props = T, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
+			if (w = n.props, T = (f = j.prototype) && f.render, E = (f = j.contextType) && i[f.__c], D = f ? E ? E.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new j(w, D) : (n.__c = g = new S(w, D), g.constructor = j, g.render = ue), E && E.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== y && T && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, D)) {
+					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
-					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = C(r);
+					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(T, g.__s, O), E && g.componentDidUpdate && g.__h.push(function() {
-					g.componentDidUpdate(y, b, w);
+				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, D), T && g.componentDidUpdate && g.__h.push(function() {
+					g.componentDidUpdate(y, b, C);
 				});
-			} else E && !M.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), E && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = O, g.props = T, g.__P = t, g.__g &= -5, te = e.__r, ne = E ? 1 : 25;
+			} else T && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = D, g.props = w, g.__P = t, g.__g &= -5, ne = e.__r, re = T ? 1 : 25;
 			do
-				g.__g &= -9, te && te(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --ne);
-			E && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), E && r.__c && g.getSnapshotBeforeUpdate && (w = g.getSnapshotBeforeUpdate(y, b)), re = f && f.type === x && f.key == null ? f.props.children : f, T.__P && (f = c, a = (t = T.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && ce(e, e);
-			}), r.__k = null), c = r.__k && C(r, 0)), c = ee(t, re, n, r, i, a, o, s, c, l, u), T.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --re);
+			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && le(e, e);
+			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ie, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(A = o.indexOf(c || void 0)) || (A = o.length); (j = o[A - 1]) && j.nodeType == 8;) A--;
-						for (; A < o.length; A++) if (j = o[A]) {
-							if (o[A] = null, k) {
-								if (j == oe) break;
+						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
+						for (; k < o.length; k++) if (A = o[k]) {
+							if (o[k] = null, O) {
+								if (A == se) break;
 							} else {
-								if (j.nodeType != 8) break;
-								j.data.startsWith("$s") && (oe = ie(k = j));
+								if (A.nodeType != 8) break;
+								A.data.startsWith("$s") && (se = ae(O = A));
 							}
 						}
 					}
-					if (!k) {
+					if (!O) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						k = c;
+						O = c;
 					}
-					(f = ie(k = n.__c.__z || (n.__c.__z = k))) ? (n.__e = k, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = ae(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || ae(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || oe(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = se(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function ie(e, t) {
+function ae(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function ie(e, t) {
 		t && t.push(e);
 	}
 }
-function ae(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(ae));
+function oe(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(oe));
 }
-function oe(t, n, r) {
-	for (var i = 0; i < r.length;) A(r[i++], r[i++], r[i++]);
+function se(t, n, r) {
+	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,36 +198,36 @@ function oe(t, n, r) {
 		}
 	});
 }
-function se(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, _, y, b, x, S, w = r.props || f, T = n.props, E = n.type;
-	if (E == "svg" ? a = "http://www.w3.org/2000/svg" : E == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
-		for (d = 0; d < o.length; d++) if ((y = o[d]) && (E ? y.localName == E : y.nodeType == 3)) {
+function ce(t, n, r, i, a, o, s, c, l, u) {
+	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
+	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
+		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
 			t = y, o[d] = null;
 			break;
 		}
 	}
 	if (!t) {
-		if (S = u.ownerDocument || document, !E) return S.createTextNode(T);
-		t = S.createElementNS(a, E, T.is ? T : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
+		if (S = u.ownerDocument || document, !T) return S.createTextNode(w);
+		t = S.createElementNS(a, T, w.is ? w : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
 	}
-	if (E) {
-		if (u = E == "template" && t.content || t, o = E == "textarea" && T.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (w = {}, d = 0; d < t.attributes.length; d++) w[(y = t.attributes[d]).name] = y.value;
-		for (d in w) y = w[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in T || d == "value" && "defaultValue" in T || d == "checked" && "defaultChecked" in T || ne(t, d, null, y, a);
-		for (d in T) y = T[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || w[d] === y || ne(t, d, y, w[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (E == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(E)) && (a = "http://www.w3.org/1999/xhtml"), ee(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && C(r, 0), c, l), o && o.some(v)), c && E != "textarea" || (d = "value", E == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (E != "progress" || b) || ne(t, d, b, w[d], a), d = "checked", x != null && x != t[d] && ne(t, d, x, w[d], a));
-	} else w === T || c && t.data == T || (t.data = T);
+	if (T) {
+		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
+		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || re(t, d, null, y, a);
+		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || re(t, d, y, C[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || re(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, C[d], a));
+	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function A(t, n, r, i) {
+function k(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function ce(t, n, r) {
+function le(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || A(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,10 +235,10 @@ function ce(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ce(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = ie(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = ae(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function le(e, t, n) {
+function ue(e, t, n) {
 	return this.constructor(e, n);
 }
 e = { __e: function(e, t, n, r) {
@@ -255,98 +255,98 @@ e = { __e: function(e, t, n, r) {
 	return e != null && e.constructor === d;
 }, S.prototype.setState = function(e, t) {
 	var n = this.__s;
-	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), w(this)));
+	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), C(this)));
 }, S.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), w(this));
+	this.__v && (this.__g |= 4, e && this.__h.push(e), C(this));
 }, S.prototype.render = x, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var j, M, ue, de = Object.is, fe = 0, pe = [], me = [], N = e, he = N.__r, ge = N.diffed, _e = N.__c, et = N.unmount;
-function tt(e) {
-	var t = j++;
-	N.__h && N.__h(M, t, fe || e), fe = 0;
-	var n = M.__H || (M.__H = {
+var A, j, de, fe = Object.is, pe = 0, me = [], he = [], M = e, ge = M.__r, _e = M.diffed, et = M.__c, tt = M.unmount;
+function nt(e) {
+	var t = A++;
+	M.__h && M.__h(j, t, pe || e), pe = 0;
+	var n = j.__H || (j.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function P(e, t) {
-	var n = tt(3);
-	!N.__s && ft(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, M.__H.__h.push(n));
+function N(e, t) {
+	var n = nt(3);
+	!M.__s && pt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
 }
-function nt(e, t) {
-	var n = tt(4);
-	!N.__s && ft(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, M.__h.push(n));
+function rt(e, t) {
+	var n = nt(4);
+	!M.__s && pt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
 }
-function F(e) {
-	return fe = 5, rt(function() {
+function P(e) {
+	return pe = 5, it(function() {
 		return { current: e };
 	}, []);
 }
-function rt(e, t) {
-	var n = tt(7);
-	return ft(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function it(e, t) {
+	var n = nt(7);
+	return pt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function it() {
-	for (var e = tt(11), t = M.__v; !e.__;) {
+function at() {
+	for (var e = nt(11), t = j.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function at(e) {
+function ot(e) {
 	for (var t, n = [], r = function() {
 		try {
-			ut(t);
+			dt(t);
 		} catch (r) {
-			e ? N.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = me.shift();) r();
-	me = n;
+	}; t = he.shift();) r();
+	he = n;
 }
-function ot() {
+function st() {
 	var e;
 	do
-		for (at(1); e = pe.shift();) {
+		for (ot(1); e = me.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(ut), t.__h.some(dt), t.__h = [];
+				t.__h.some(dt), t.__h.some(ft), t.__h = [];
 			} catch (n) {
-				t.__h = [], N.__e(n, e.__v);
+				t.__h = [], M.__e(n, e.__v);
 			}
 		}
-	while (me.length);
+	while (he.length);
 }
-N.__k = at, N.__r = function(e) {
-	he && he(e);
-	var t = e.__c, n = t.__H;
-	n && (M == t ? t.__h = [] : (n.__h.some(ut), n.__h.some(dt)), n.__h = [], n.__.some(function(e) {
-		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), M = t, j = 0;
-}, N.diffed = function(e) {
+M.__k = ot, M.__r = function(e) {
 	ge && ge(e);
+	var t = e.__c, n = t.__H;
+	n && (j == t ? t.__h = [] : (n.__h.some(dt), n.__h.some(ft)), n.__h = [], n.__.some(function(e) {
+		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
+	})), j = t, A = 0;
+}, M.diffed = function(e) {
+	_e && _e(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && lt(pe.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && ut(me.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), M = null;
-}, N.__c = function(e, t) {
+	})), j = null;
+}, M.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(ut), e.__h = e.__h.filter(function(e) {
-				return !e.__ || dt(e);
+			e.__h.some(dt), e.__h = e.__h.filter(function(e) {
+				return !e.__ || ft(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), _e && _e(e, t);
-}, N.unmount = function(e) {
-	et && et(e);
+	}), et && et(e, t);
+}, M.unmount = function(e) {
+	tt && tt(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -355,52 +355,52 @@ N.__k = at, N.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, lt(me.push(r));
-			} else ut(r);
+				r.__P = n, ut(he.push(r));
+			} else dt(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && N.__e(t, r.__v));
+	}), r.__H = void 0, t && M.__e(t, r.__v));
 };
-var st = typeof requestAnimationFrame == "function";
-function ct(e) {
-	var t = function() {
-		clearTimeout(n), st && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = st && requestAnimationFrame(t);
-}
+var ct = typeof requestAnimationFrame == "function";
 function lt(e) {
-	e != 1 && ue == N.requestAnimationFrame || ((ue = N.requestAnimationFrame) || ct)(ot);
+	var t = function() {
+		clearTimeout(n), ct && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = ct && requestAnimationFrame(t);
 }
 function ut(e) {
+	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || lt)(st);
+}
+function dt(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function dt(e) {
+function ft(e) {
 	e.__c = e.__();
 }
-function ft(e, t) {
+function pt(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !de(t, e[n]);
+		return !fe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var pt = Symbol.for("preact-signals");
-function mt() {
-	if (L > 1) L--;
+var mt = Symbol.for("preact-signals");
+function ht() {
+	if (I > 1) I--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = an;
-			for (an = void 0; e !== void 0;) {
+			var e = on;
+			for (on = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); en !== void 0;) {
-			var n = en;
-			for (en = void 0, tn++; n !== void 0;) {
+		})(); tn !== void 0;) {
+			var n = tn;
+			for (tn = void 0, nn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && cn(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && ln(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function mt() {
 				n = r;
 			}
 		}
-		if (tn = 0, L--, t) throw e;
+		if (nn = 0, I--, t) throw e;
 	}
 }
-function ht(e) {
-	if (L > 0) return e();
-	rn = ++nn, L++;
+function gt(e) {
+	if (I > 0) return e();
+	an = ++rn, I++;
 	try {
 		return e();
 	} finally {
-		mt();
+		ht();
 	}
 }
-var gt, I = void 0;
-function _t(e) {
-	var t = I, n = gt;
-	gt = I = void 0;
+var _t, F = void 0;
+function en(e) {
+	var t = F, n = _t;
+	_t = F = void 0;
 	try {
 		return e();
 	} finally {
-		I = t, gt = n;
+		F = t, _t = n;
 	}
 }
-var en = void 0, L = 0, tn = 0, nn = 0, rn = 0, an = void 0, on = 0;
-function sn(e) {
-	if (I !== void 0) {
+var tn = void 0, I = 0, nn = 0, rn = 0, an = 0, on = void 0, sn = 0;
+function cn(e) {
+	if (F !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== I) return t = {
+		if (t === void 0 || t.t !== F) return t = {
 			i: 0,
 			S: e,
-			p: I.s,
+			p: F.s,
 			n: void 0,
-			t: I,
+			t: F,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, I.s !== void 0 && (I.s.n = t), I.s = t, e.n = t, 32 & I.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = I.s, t.n = void 0, I.s.n = t, I.s = t), t;
+		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
 	}
 }
-function R(e, t) {
+function L(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-R.prototype.brand = pt, R.prototype.h = function() {
+L.prototype.brand = mt, L.prototype.h = function() {
 	return !0;
-}, R.prototype.S = function(e) {
+}, L.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? _t(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? en(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, R.prototype.U = function(e) {
+}, L.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && _t(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && en(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, R.prototype.subscribe = function(e) {
+}, L.prototype.subscribe = function(e) {
 	var t = this;
-	return V(function() {
+	return B(function() {
 		var n = t.value;
-		_t(function() {
+		en(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, R.prototype.valueOf = function() {
+}, L.prototype.valueOf = function() {
 	return this.value;
-}, R.prototype.toString = function() {
+}, L.prototype.toString = function() {
 	return this.value + "";
-}, R.prototype.toJSON = function() {
+}, L.prototype.toJSON = function() {
 	return this.value;
-}, R.prototype.peek = function() {
+}, L.prototype.peek = function() {
 	var e = this;
-	return _t(function() {
+	return en(function() {
 		return e.value;
 	});
-}, Object.defineProperty(R.prototype, "value", {
+}, Object.defineProperty(L.prototype, "value", {
 	get: function() {
-		var e = sn(this);
+		var e = cn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (tn > 100) throw Error("Cycle detected");
+			if (nn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				L !== 0 && tn === 0 && e.l !== rn && (e.l = rn, an = {
+				I !== 0 && nn === 0 && e.l !== an && (e.l = an, on = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: an
+					o: on
 				});
 			}
-			this.v = e, this.i++, on++, L++;
+			this.v = e, this.i++, sn++, I++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				mt();
+				ht();
 			}
 		}
 	}
 });
-function z(e, t) {
-	return new R(e, t);
+function R(e, t) {
+	return new L(e, t);
 }
-function cn(e) {
+function ln(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function ln(e) {
+function un(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,86 +528,86 @@ function ln(e) {
 		}
 	}
 }
-function un(e) {
+function dn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function B(e, t) {
-	R.call(this, void 0, t), this.x = e, this.s = void 0, this.g = on - 1, this.f = 4;
+function z(e, t) {
+	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sn - 1, this.f = 4;
 }
-B.prototype = new R(), B.prototype.h = function() {
+z.prototype = new L(), z.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === on)) return !0;
-	if (this.g = on, this.f |= 1, this.i > 0 && !cn(this)) return this.f &= -2, !0;
-	var e = I;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sn)) return !0;
+	if (this.g = sn, this.f |= 1, this.i > 0 && !ln(this)) return this.f &= -2, !0;
+	var e = F;
 	try {
-		ln(this), I = this;
+		un(this), F = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return I = e, un(this), this.f &= -2, !0;
-}, B.prototype.S = function(e) {
+	return F = e, dn(this), this.f &= -2, !0;
+}, z.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	R.prototype.S.call(this, e);
-}, B.prototype.U = function(e) {
-	if (this.t !== void 0 && (R.prototype.U.call(this, e), this.t === void 0)) {
+	L.prototype.S.call(this, e);
+}, z.prototype.U = function(e) {
+	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, B.prototype.N = function() {
+}, z.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(B.prototype, "value", { get: function() {
+}, Object.defineProperty(z.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = sn(this);
+	var e = cn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function dn(e, t) {
-	return new B(e, t);
+function fn(e, t) {
+	return new z(e, t);
 }
-function fn(e) {
+function pn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		L++;
-		var n = I;
-		I = void 0;
+		I++;
+		var n = F;
+		F = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, pn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
 		} finally {
-			I = n, mt();
+			F = n, ht();
 		}
 	}
 }
-function pn(e) {
-	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, fn(e);
-}
 function mn(e) {
-	if (I !== this) throw Error("Out-of-order effect");
-	un(this), I = e, this.f &= -2;
+	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
+	e.s = void 0, pn(e);
+}
+function hn(e) {
+	if (F !== this) throw Error("Out-of-order effect");
+	dn(this), F = e, this.f &= -2;
 	try {
-		8 & this.f && pn(this);
+		8 & this.f && mn(this);
 	} finally {
-		mt();
+		ht();
 	}
 }
-function hn(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, gt && gt.push(this);
+function gn(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, _t && _t.push(this);
 }
-hn.prototype.c = function() {
+gn.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ hn.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, hn.prototype.S = function() {
+}, gn.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, fn(this), ln(this), L++;
-	var e = I;
-	return I = this, mn.bind(this, e);
-}, hn.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = en, en = this);
-}, hn.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || pn(this);
-}, hn.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, pn(this), un(this), I++;
+	var e = F;
+	return F = this, hn.bind(this, e);
+}, gn.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = tn, tn = this);
+}, gn.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
+}, gn.prototype.dispose = function() {
 	this.d();
 };
-function V(e, t) {
-	var n = new hn(e, t);
+function B(e, t) {
+	var n = new gn(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function V(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var gn, _n, er = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, tr = [];
-V(function() {
-	gn = this.N;
+var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
+B(function() {
+	_n = this.N;
 })();
-function H(t, n) {
+function V(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function nr(e) {
-	if (_n) {
-		var t = _n;
-		_n = void 0, t();
-	}
-	_n = e && e.S();
-}
 function rr(e) {
-	var t = this, r = e.data, i = U(r);
+	if (er) {
+		var t = er;
+		er = void 0, t();
+	}
+	er = e && e.S();
+}
+function ir(e) {
+	var t = this, r = e.data, i = H(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = rt(function() {
+	var a = it(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = dn(function() {
+		var a = fn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = dn(function() {
+		}), o = fn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = V(function() {
-			if (this.N = sr, o.value) {
+		}), s = B(function() {
+			if (this.N = cr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function rr(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-rr.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
+ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: rr
+		value: ir
 	},
 	props: {
 		configurable: !0,
@@ -700,35 +700,35 @@ rr.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), H("__b", function(e, t) {
-	if (nr(), typeof t.type == "string") {
+}), V("__b", function(e, t) {
+	if (rr(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof R && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), H("__r", function(e, t) {
+}), V("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		nr();
+		rr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return V(function() {
+			return B(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				er && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), nr(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), rr(n);
 	}
-}), H("__e", function(e, t, n, r) {
-	nr(), e(t, n, r);
-}), H("diffed", function(e, t) {
-	nr();
+}), V("__e", function(e, t, n, r) {
+	rr(), e(t, n, r);
+}), V("diffed", function(e, t) {
+	rr();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ rr.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ir(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ar(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ir(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = z(n);
+function ar(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: V(function() {
-			this.N = sr;
+		d: B(function() {
+			this.N = cr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-H("unmount", function(e, t) {
+V("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ H("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), H("__k", function(e) {
-	return _t(e);
-}), H("__h", function(e, t, n, r) {
+}), V("__k", function(e) {
+	return en(e);
+}), V("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,26 +802,26 @@ H("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function U(e, t) {
-	return rt(function() {
-		return z(e, t);
+function H(e, t) {
+	return it(function() {
+		return R(e, t);
 	}, []);
 }
-var ar = function(e) {
+var or = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function or() {
-	ht(function() {
-		for (var e; e = tr.shift();) gn.call(e);
+function sr() {
+	gt(function() {
+		for (var e; e = nr.shift();) _n.call(e);
 	});
 }
-function sr() {
-	tr.push(this) === 1 && (e.requestAnimationFrame || ar)(or);
+function cr() {
+	nr.push(this) === 1 && (e.requestAnimationFrame || or)(sr);
 }
 // src/i18n/customer/en.ts
-var cr = {
+var lr = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -877,6 +877,7 @@ var cr = {
 	"line.ended": "Ended",
 	"line.here": "online",
 	"wait.place": "You are number {count} in the queue",
+	"wait.estimate": "Estimated wait: about {count} min",
 	"wait.moment": "One moment, please",
 	"wait.more": "You keep your position if you close this page. You can add details while you wait.",
 	"idle.left": {
@@ -907,16 +908,16 @@ var cr = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, W = z("en"), lr = [
+}, U = R("en"), ur = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], ur = [], G = (e) => `⁨${e}⁩`;
-function dr(e, t, { count: n = 0 }) {
+], dr = [], fr = (e) => `⁨${e}⁩`;
+function pr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function fr(e, t) {
+function mr(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -924,14 +925,14 @@ function fr(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var pr = (function() {
+var hr = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), mr = function(e, t) {
+})(), gr = function(e, t) {
 	return new URL(e, t).href;
-}, hr = {}, gr = {}, _r = function(e) {
+}, _r = {}, ei = {}, ti = function(e) {
 	return e.pathname.endsWith(".css");
-}, ei = function(e, t, n) {
+}, ni = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -944,7 +945,7 @@ var pr = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, K = function(e, t, n) {
+}, W = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -958,9 +959,9 @@ var pr = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = mr(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = _r(i);
-			return ei(hr, i.href, () => {
+			t = gr(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ti(i);
+			return ni(_r, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -972,12 +973,12 @@ var pr = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? gr[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ei[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : pr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete gr[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : hr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ei[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (gr[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ei[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -992,24 +993,24 @@ var pr = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ti = {
-	ar: () => K(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => K(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => K(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => K(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => K(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => K(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => K(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => K(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => K(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => K(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => K(() => import("./customer-zh.js"), [], import.meta.url)
-}, ni = ["en", ...Object.keys(ti)], q = function(e, t = {}) {
-	let n = z({
+}, ri = {
+	ar: () => W(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => W(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => W(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => W(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => W(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => W(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => W(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => W(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => W(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => W(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => W(() => import("./customer-zh.js"), [], import.meta.url)
+}, ii = ["en", ...Object.keys(ri)], G = function(e, t = {}) {
+	let n = R({
 		code: "en",
 		texts: e
 	});
-	return ur.push(async (r) => {
+	return dr.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1025,25 +1026,25 @@ var pr = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? dr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? pr(o, i, r) : String(o), r, i);
 	};
-}(cr, ti), ri = [
+}(lr, ri), ai = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ii(e) {
+function oi(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: ri[t] ?? "byte",
+		unit: ai[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(W.value, r).format(n);
+	return new Intl.NumberFormat(U.value, r).format(n);
 }
 // src/i18n/errors.ts
-var ai = {
+var si = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1068,83 +1069,83 @@ var ai = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, oi = ({ code: e, limit: t = 0 }) => q(e && ai[e] || "refused.other", { size: ii(t) }), si = new Map();
-function ci(e, t) {
-	let n = `${W.value} ${e}`, r = si.get(n);
+}, ci = ({ code: e, limit: t = 0 }) => G(e && si[e] || "refused.other", { size: oi(t) }), li = new Map();
+function ui(e, t) {
+	let n = `${U.value} ${e}`, r = li.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(W.value, t);
-	return si.set(n, i), i;
+	let i = new Intl.DateTimeFormat(U.value, t);
+	return li.set(n, i), i;
 }
-var J = (e) => ci("time", {
+var K = (e) => ui("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), li = (e) => ci("full", {
+}).format(new Date(e)), di = (e) => ui("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function ui(e, t) {
+function fi(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function di(e, t = Date.now()) {
-	let n = ui(e, t);
+function pi(e, t = Date.now()) {
+	let n = fi(e, t);
 	if (n === 0 || n === 1) return function(e) {
-		let t = new Intl.RelativeTimeFormat(W.value, { numeric: "auto" }).format(e, "day");
-		return t.charAt(0).toLocaleUpperCase(W.value) + t.slice(1);
+		let t = new Intl.RelativeTimeFormat(U.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(U.value) + t.slice(1);
 	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return ci(r ? "day" : "year", r ? i : {
+	return ui(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/transport/base.ts
-var fi = import.meta.url, pi = new URL("..", fi);
-function mi() {
+var mi = import.meta.url, hi = new URL("..", mi);
+function gi() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var hi = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), gi = (e) => new Promise((t) => setTimeout(t, e)), _i = {
+var _i = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ea = (e) => new Promise((t) => setTimeout(t, e)), ta = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (_i.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (ta.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + _i.skew;
+		return Date.now() + ta.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - _i.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - ta.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function ea(e) {
+function na(e) {
 	"@babel/helpers - typeof";
-	return ea = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return na = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, ea(e);
+	}, na(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ta(e, t) {
-	if (ea(e) != "object" || !e) return e;
+function ra(e, t) {
+	if (na(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (ea(r) != "object") return r;
+		if (na(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function Y(e, t, n) {
+function q(e, t, n) {
 	return (t = function(e) {
-		var t = ta(e, "string");
-		return ea(t) == "symbol" ? t : t + "";
+		var t = ra(e, "string");
+		return na(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1153,23 +1154,23 @@ function Y(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var na = (e) => e === 0 || e === 429 || e >= 500, ra = class extends Error {
+var ia = (e) => e === 0 || e === 429 || e >= 500, aa = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), Y(this, "status", void 0), Y(this, "code", void 0), Y(this, "details", void 0), Y(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), q(this, "status", void 0), q(this, "code", void 0), q(this, "details", void 0), q(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return na(this.status);
+		return ia(this.status);
 	}
 };
-function ia(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, pi);
+function oa(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, hi);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function aa(e, t = {}) {
+async function sa(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(ia(s, t), {
+		c = await fetch(oa(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1180,9 +1181,9 @@ async function aa(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new ra(0);
+		throw new aa(0);
 	}
-	_i.sync(c.headers.get("Date"));
+	ta.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1191,36 +1192,36 @@ async function aa(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new ra(c.status, u, c.headers.get("Retry-After"));
+	throw new aa(c.status, u, c.headers.get("Retry-After"));
 }
-var oa = aa;
-async function sa(e, t = () => {}) {
+var J = sa;
+async function ca(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof ra) || !e.retryable) throw e;
-		t(e), await gi(Math.max(e.retryAfterMs, hi(n)));
+		if (!(e instanceof aa) || !e.retryable) throw e;
+		t(e), await ea(Math.max(e.retryAfterMs, _i(n)));
 	}
 }
 // src/transport/socket.ts
-var ca = {
+var la = {
 	visible: 1500,
 	hidden: 25e3
-}, la = {
+}, ua = {
 	first: 2e3,
 	longest: 16e3
-}, ua = {
+}, da = {
 	after: 15e3,
 	longest: 3e3
-}, da = class {
+}, fa = class {
 	constructor(e) {
-		Y(this, "lastReceivedAt", 0), Y(this, "options", void 0), Y(this, "socket", null), Y(this, "opened", !1), Y(this, "stopped", !1), Y(this, "attempt", 0), Y(this, "lastActiveAt", Date.now()), Y(this, "pingSentAt", 0), Y(this, "pongTimeout", la.first), Y(this, "pingTimer", void 0), Y(this, "connectTimer", void 0), Y(this, "retryTimer", null), Y(this, "wake", () => {
+		q(this, "lastReceivedAt", 0), q(this, "options", void 0), q(this, "socket", null), q(this, "opened", !1), q(this, "stopped", !1), q(this, "attempt", 0), q(this, "lastActiveAt", Date.now()), q(this, "pingSentAt", 0), q(this, "pongTimeout", ua.first), q(this, "pingTimer", void 0), q(this, "connectTimer", void 0), q(this, "retryTimer", null), q(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ca[document.visibilityState] && this.probe();
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > la[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1237,7 +1238,7 @@ var ca = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(la.longest, this.pongTimeout * 2), this.drop());
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(ua.longest, this.pongTimeout * 2), this.drop());
 		}, this.pongTimeout);
 	}
 	reconnect() {
@@ -1245,7 +1246,7 @@ var ca = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), pi);
+		let e = new URL(this.options.path(), hi);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1253,7 +1254,7 @@ var ca = {
 		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < la.first && (this.pongTimeout = la.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < ua.first && (this.pongTimeout = ua.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
@@ -1270,20 +1271,20 @@ var ca = {
 		return this.options.busy?.() ?? !1;
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > ua.after ? Math.random() * ua.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > da.after ? Math.random() * da.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), hi(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), _i(this.attempt) + this.idleDelay()));
 	}
-}, fa = 3e3, pa = (e) => `${e.seq} ${e.at} ${e.type}`, ma = 0;
-function ha() {
-	return ma = Math.max(ma + 1, Date.now() * 1e3);
+}, pa = 3e3, ma = (e) => `${e.seq} ${e.at} ${e.type}`, ha = 0;
+function ga() {
+	return ha = Math.max(ha + 1, Date.now() * 1e3);
 }
-var ga = class {
+var _a = class {
 	constructor(e) {
-		Y(this, "seq", 0), Y(this, "outbox", void 0), Y(this, "live", !1), Y(this, "options", void 0), Y(this, "knownSeq", void 0), Y(this, "inFlight", null), Y(this, "fingerprints", new Map()), Y(this, "unverified", !1), Y(this, "verifyFailed", !1), Y(this, "verifyTimer", void 0), Y(this, "slowTimer", void 0), this.options = e;
+		q(this, "seq", 0), q(this, "outbox", void 0), q(this, "live", !1), q(this, "options", void 0), q(this, "knownSeq", void 0), q(this, "inFlight", null), q(this, "fingerprints", new Map()), q(this, "unverified", !1), q(this, "verifyFailed", !1), q(this, "verifyTimer", void 0), q(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1294,22 +1295,22 @@ var ga = class {
 		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === pa(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ma(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, pa(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, ma(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? mi()
+			id: e.id ?? gi()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: ha(),
+			n: ga(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1319,7 +1320,7 @@ var ga = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, fa), this.sendNext();
+		}, pa), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1338,7 +1339,7 @@ var ga = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		na(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		ia(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	rewind() {
 		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1371,7 +1372,7 @@ var ga = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function _a(e, t) {
+function eo(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1380,18 +1381,18 @@ function _a(e, t) {
 	return !0;
 }
 // src/transport/customer.ts
-var eo = {
+var to = {
 	send: "POST /v1/sessions/{session}/messages",
 	notice: "POST /v1/sessions/{session}/notices",
 	typing: "POST /v1/sessions/{session}/typing",
 	data: "POST /v1/sessions/{session}/data",
 	leave: "POST /v1/sessions/{session}/leave",
 	close: "POST /v1/sessions/{session}/close"
-}, to = class {
+}, no = class {
 	constructor(e) {
-		Y(this, "options", void 0), Y(this, "socket", void 0), Y(this, "polling", !1), Y(this, "stopped", !1);
+		q(this, "options", void 0), q(this, "socket", void 0), q(this, "polling", !1), q(this, "stopped", !1);
 		let { thread: t, onState: n, onEnd: r } = e;
-		this.options = e, this.socket = new da({
+		this.options = e, this.socket = new fa({
 			path: () => `v1/sessions/${e.session}/ws?from=${t.resume()}`,
 			token: e.token,
 			onFrame: (e) => this.receive(e),
@@ -1422,10 +1423,10 @@ var eo = {
 		this.polling ? this.post(e) : this.socket.send(e);
 	}
 	receive(e) {
-		e.typing ? this.options.onTyping(e.typing) : _a(this.options.thread, e);
+		e.typing ? this.options.onTyping(e.typing) : eo(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return gi(3e4).then(() => !0);
+		if (this.polling) return ea(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1435,7 +1436,7 @@ var eo = {
 		return this.poll(), !0;
 	}
 	stopIfFatal(e) {
-		return !(e instanceof ra) || ![
+		return !(e instanceof aa) || ![
 			401,
 			403,
 			404,
@@ -1447,7 +1448,7 @@ var eo = {
 			from: n.seq,
 			wait: e,
 			limit: 500
-		}, a = await oa("GET /v1/sessions/{session}/events", {
+		}, a = await J("GET /v1/sessions/{session}/events", {
 			token: r,
 			path: { session: t },
 			query: i,
@@ -1465,7 +1466,7 @@ var eo = {
 				await this.fetch(20), e = 0;
 			} catch (n) {
 				if (this.stopIfFatal(n)) return;
-				e += 1, t("reconnecting"), await gi(hi(e));
+				e += 1, t("reconnecting"), await ea(_i(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1473,7 +1474,7 @@ var eo = {
 	async post({ op: e, ...t }) {
 		let { session: n, thread: r, token: i } = this.options, { id: a } = t;
 		try {
-			let o = await aa(eo[e] ?? "", {
+			let o = await sa(to[e] ?? "", {
 				token: i,
 				path: { session: n },
 				body: t
@@ -1483,7 +1484,7 @@ var eo = {
 				id: a
 			});
 		} catch (e) {
-			if (!a || !(e instanceof ra)) return;
+			if (!a || !(e instanceof aa)) return;
 			let { status: t, code: n, message: i, retryAfterMs: o } = e;
 			r.reject({
 				...e.details,
@@ -1497,7 +1498,7 @@ var eo = {
 	}
 };
 // src/transport/store.ts
-function no() {
+function ro() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1509,14 +1510,14 @@ function no() {
 		}
 	};
 }
-var ro = class {
+var io = class {
 	constructor(e, t) {
-		Y(this, "prefix", void 0), Y(this, "area", void 0), this.prefix = t;
+		q(this, "prefix", void 0), q(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = no();
+			n = ro();
 		}
 		this.area = n;
 	}
@@ -1538,36 +1539,36 @@ var ro = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, io = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function ao(e) {
+}, ao = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function oo(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function oo(e, t) {
-	let [n, r] = [ao(e), ao(t)].sort((e, t) => t - e);
+function so(e, t) {
+	let [n, r] = [oo(e), oo(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var so = [
+var co = [
 	255,
 	255,
 	255
-], co = [
+], lo = [
 	0,
 	0,
 	0
-], lo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function uo(e, t) {
-	let n = ao(t) > .4 ? co : so;
+], uo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function fo(e, t) {
+	let n = oo(t) > .4 ? lo : co;
 	for (let r = 0; r < 1; r += .04) {
-		let i = lo(e, n, r);
-		if (oo(i, t) >= 4.6) return i;
+		let i = uo(e, n, r);
+		if (so(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function fo(e, t) {
+function po(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1577,28 +1578,28 @@ function fo(e, t) {
 		31,
 		41,
 		44
-	] : so, i = uo(n, r), a = uo(n, so), o = oo(i, so) >= 4.5 ? so : co;
+	] : co, i = fo(n, r), a = fo(n, co), o = so(i, co) >= 4.5 ? co : lo;
 	return {
-		"--accent": io(i),
-		"--on-accent": io(o),
-		"--call": io(a),
-		"--on-call": io(so),
-		"--mine": io(lo(n, r, .84))
+		"--accent": ao(i),
+		"--on-accent": ao(o),
+		"--call": ao(a),
+		"--on-call": ao(co),
+		"--mine": ao(uo(n, r, .84))
 	};
 }
 // src/chat/asked.ts
-var po = new URLSearchParams(location.search), mo = new URLSearchParams(location.hash.slice(1)), ho = mo.get("invitation"), go = mo.get("session"), X = {
-	service: po.get("service") || "support",
-	title: po.get("title") ?? "",
-	language: po.get("language") ?? "",
-	accent: po.get("accent") ?? "",
-	theme: po.get("theme") ?? "",
-	invited: ho && go ? {
-		invitation: ho,
-		session: go
+var mo = new URLSearchParams(location.search), ho = new URLSearchParams(location.hash.slice(1)), go = ho.get("invitation"), _o = ho.get("session"), Y = {
+	service: mo.get("service") || "support",
+	title: mo.get("title") ?? "",
+	language: mo.get("language") ?? "",
+	accent: mo.get("accent") ?? "",
+	theme: mo.get("theme") ?? "",
+	invited: go && _o ? {
+		invitation: go,
+		session: _o
 	} : null
-}, _o = window.parent !== window, es = Symbol.for("pv"), ts = 0;
-function Z(t, n, r, i, a, o) {
+}, es = window.parent !== window, ts = Symbol.for("pv"), ns = 0;
+function X(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
 	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
@@ -1612,39 +1613,39 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: es,
-		__v: --ts,
+		constructor: ts,
+		__v: --ns,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/icons.tsx
-var Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var Z = (e) => ({ size: t, mirror: n, class: r }) => X("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), ns = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), rs = Q(() => Z("path", {
+}), rs = Z(() => X("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), is = Z(() => X("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), is = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), as = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), os = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ss = Q(() => Z(x, { children: [Z("circle", {
+})), as = Z(() => X("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), os = Z(() => X("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ss = Z(() => X("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), cs = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), cs = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ls = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), us = Q(() => Z(x, { children: [Z("circle", {
+}), X("path", { d: "M8 4.8V8l2.2 1.4" })] })), ls = Z(() => X("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), us = Z(() => X("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ds = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ds = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), fs = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ps = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), ms = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), hs = Q(() => Z(x, { children: [Z("rect", {
+}), X("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), fs = Z(() => X("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ps = Z(() => X("path", { d: "M4 4l8 8M12 4l-8 8" })), ms = Z(() => X("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), hs = Z(() => X("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), gs = Z(() => X(x, { children: [X("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), gs = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), _s = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), X("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), _s = Z(() => X("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ec = Z(() => X("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
-function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1655,57 +1656,57 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		"aria-label": i,
 		title: i
 	} : {};
-	return Z("button", {
+	return X("button", {
 		type: "button",
 		class: `button ${c}`,
 		...l,
 		...s,
-		children: [r && Z(r, {}), a]
+		children: [r && X(r, {}), a]
 	});
 }
-function ec({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function tc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = at(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
 		"aria-invalid": n ? !0 : void 0
 	};
-	return Z("div", {
+	return X("div", {
 		class: "labelled",
 		children: [
-			Z("label", {
+			X("label", {
 				class: "label",
 				for: u,
 				children: [
 					e,
 					" ",
-					t && Z("span", {
+					t && X("span", {
 						class: "soft",
 						children: t
 					})
 				]
 			}),
-			i ? Z("select", {
+			i ? X("select", {
 				...f,
 				...c,
-				children: [a !== void 0 && Z("option", {
+				children: [a !== void 0 && X("option", {
 					value: "",
 					children: a
-				}), i.map((e) => Z("option", {
+				}), i.map((e) => X("option", {
 					value: e.value,
 					children: e.label
 				}, e.value))]
-			}) : r ? Z("textarea", {
+			}) : r ? X("textarea", {
 				rows: r,
 				dir: "auto",
 				...f,
 				...c
-			}) : Z("input", {
+			}) : X("input", {
 				dir: "auto",
 				...f,
 				...c
 			}),
-			n && Z("p", {
+			n && X("p", {
 				class: "trouble",
 				id: d,
 				children: n
@@ -1713,22 +1714,22 @@ function ec({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function tc({ name: e, highlighted: t, icon: n, class: r }) {
+function nc({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return Z("span", {
+	return X("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
 		"aria-hidden": "true",
-		children: n ? Z(n, {}) : i
+		children: n ? X(n, {}) : i
 	});
 }
 // src/conversation/composer/typing.ts
-var nc = 1e3, rc = 5e3, ic = class {
+var rc = 1e3, ic = 5e3, ac = class {
 	constructor(e) {
-		Y(this, "notify", void 0), Y(this, "sentAt", -1e3), Y(this, "isOn", !1), Y(this, "idleTimer", void 0), Y(this, "sendTimer", void 0), this.notify = e;
+		q(this, "notify", void 0), q(this, "sentAt", -1e3), q(this, "isOn", !1), q(this, "idleTimer", void 0), q(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), rc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + nc - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), ic), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + rc - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1736,20 +1737,20 @@ var nc = 1e3, rc = 5e3, ic = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, ac = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function oc(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = F(null), l = F(r);
+}, oc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function sc(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = rt(() => new ic((e, t) => l.current?.(e, t)), []), d = t.value;
-	nt(() => {
+	let u = it(() => new ac((e, t) => l.current?.(e, t)), []), d = t.value;
+	rt(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), ac || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), P(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), oc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
 	};
-	return Z("form", {
+	return X("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
@@ -1757,14 +1758,14 @@ function oc(e) {
 		},
 		children: [
 			a,
-			Z("textarea", {
+			X("textarea", {
 				ref: c,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				dir: "auto",
-				"aria-label": e.label ?? q("write.label"),
-				placeholder: e.hint ?? q("write.hint"),
+				"aria-label": e.label ?? G("write.label"),
+				placeholder: e.hint ?? G("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1778,45 +1779,45 @@ function oc(e) {
 					i?.(e) || e.key !== "Enter" || e.shiftKey || e.isComposing || e.keyCode === 229 || (e.preventDefault(), f());
 				}
 			}),
-			o ?? Z($, {
+			o ?? X(Q, {
 				type: "submit",
 				primary: !0,
-				iconLabel: q("write.send"),
-				icon: ms,
+				iconLabel: G("write.send"),
+				icon: hs,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var sc = new Map(), cc = new ro("sessionStorage", "holdfast.tab.");
-function lc(e, t) {
-	let n = e.prefix + t, r = sc.get(n);
+var cc = new Map(), lc = new io("sessionStorage", "holdfast.tab.");
+function uc(e, t) {
+	let n = e.prefix + t, r = cc.get(n);
 	if (r) return r;
-	let i = z(cc.get(n) ?? e.get(t) ?? "");
-	return V(() => {
-		cc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), sc.set(n, i), i;
+	let i = R(lc.get(n) ?? e.get(t) ?? "");
+	return B(() => {
+		lc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), cc.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function uc({ type: e, items: t }) {
+function dc({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function dc(e, { picked: t = [], values: n = {} }) {
-	let r = uc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function fc(e, { picked: t = [], values: n = {} }) {
+	let r = dc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function fc(e, { items: t }) {
+function pc(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function pc(e, t) {
+function mc(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1825,13 +1826,13 @@ function pc(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var mc = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, hc = String.raw`\p{sc=Latin}\d`, gc = `[${hc}-]{1,63}`, _c = String.raw`[${hc}][${hc}._%+'-]{0,63}@(?:${gc}\.){1,8}\p{sc=Latin}{2,24}`, el = RegExp(`(${mc})|${_c}`, "giu"), tl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, nl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${tl}`, "iu"), rl = 200, il = {
+var hc = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, gc = String.raw`\p{sc=Latin}\d`, _c = `[${gc}-]{1,63}`, el = String.raw`[${gc}][${gc}._%+'-]{0,63}@(?:${_c}\.){1,8}\p{sc=Latin}{2,24}`, tl = RegExp(`(${hc})|${el}`, "giu"), nl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, rl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${nl}`, "iu"), il = 200, al = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function al(e) {
-	let t = nl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function ol(e) {
+	let t = rl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1839,12 +1840,12 @@ function al(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : il[r] && i.pop()?.bracket !== il[r] && (n = t);
+		}) : al[r] && i.pop()?.bracket !== al[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function ol(e) {
+function sl(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1856,42 +1857,42 @@ function ol(e) {
 		return null;
 	}
 }
-var sl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, cl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, ll = (e) => new URL(ol(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function ul(e, t) {
+var cl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ll = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, ul = (e) => new URL(sl(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function dl(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(_c, "gu"))?.some((e) => e !== o)) return !0;
-	let s = ll(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && dl(a).some((e) => typeof e != "string" && ll(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(sl) ?? []).some((e) => !cl.test(e) && !`.${s}`.endsWith(`.${ll(`https://${e}`)}`));
+	if (i && a.match(new RegExp(el, "gu"))?.some((e) => e !== o)) return !0;
+	let s = ul(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && fl(a).some((e) => typeof e != "string" && ul(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(cl) ?? []).some((e) => !ll.test(e) && !`.${s}`.endsWith(`.${ul(`https://${e}`)}`));
 }
-function dl(e) {
+function fl(e) {
 	let t = [], n = 0;
-	el.lastIndex = 0;
-	for (let r = 0; r < rl; r += 1) {
-		let r = el.exec(e);
+	tl.lastIndex = 0;
+	for (let r = 0; r < il; r += 1) {
+		let r = tl.exec(e);
 		if (!r) break;
-		let i = r[1] ? al(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : ol(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? ol(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : sl(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, el.lastIndex = n);
+		}), n = r.index + i.length, tl.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var fl = z(null), pl = 8, ml;
-async function hl() {
-	for (let e = 0; e < pl && !fl.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, pi).href;
+var pl = R(null), ml = 8, hl;
+async function gl() {
+	for (let e = 0; e < ml && !pl.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, hi).href;
 		try {
-			fl.value = await import(t);
+			pl.value = await import(t);
 		} catch {
-			await gi(hi(e));
+			await ea(_i(e));
 		}
 	}
-	ml = void 0;
+	hl = void 0;
 }
-function gl({ href: e, dir: t, children: n }) {
-	return Z("a", {
+function _l({ href: e, dir: t, children: n }) {
+	return X("a", {
 		href: e,
 		title: e,
 		dir: t,
@@ -1900,172 +1901,172 @@ function gl({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function _l({ text: e }) {
-	return Z(x, { children: rt(() => dl(e), [e]).map((e, t) => typeof e == "string" ? e : Z(gl, {
+function eu({ text: e }) {
+	return X(x, { children: it(() => fl(e), [e]).map((e, t) => typeof e == "string" ? e : X(_l, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function eu(e, t = !1) {
-	if (typeof e == "string") return t ? e : Z(_l, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? ol(e.href ?? "") : null;
-	if (n === "hr") return Z("hr", {});
-	if (a && ul(nu(e), a)) {
-		let t = Z(gl, {
+function tu(e, t = !1) {
+	if (typeof e == "string") return t ? e : X(eu, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? sl(e.href ?? "") : null;
+	if (n === "hr") return X("hr", {});
+	if (a && dl(ru(e), a)) {
+		let t = X(_l, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			nu(e),
+			ru(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => eu(e, t || a !== null));
-	return a ? Z(gl, {
+	let o = r.map((e) => tu(e, t || a !== null));
+	return a ? X(_l, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === nu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === ru(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function tu({ text: e, markdown: t }) {
-	let n = t ? fl.value?.parse : void 0;
-	return Z("div", {
+function nu({ text: e, markdown: t }) {
+	let n = t ? pl.value?.parse : void 0;
+	return X("div", {
 		class: "text",
 		dir: "auto",
-		children: rt(() => n?.(e)?.map((e) => eu(e)) ?? Z(_l, { text: e }), [e, n])
+		children: it(() => n?.(e)?.map((e) => tu(e)) ?? X(eu, { text: e }), [e, n])
 	});
 }
-var nu = (e) => typeof e == "string" ? e : e.children.map(nu).join("") + ([
+var ru = (e) => typeof e == "string" ? e : e.children.map(ru).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), ru = (e) => fl.value?.parse(e)?.map(nu).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), iu = (e) => pl.value?.parse(e)?.map(ru).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function iu({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = pc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
+function au({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = mc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => X("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && Z("b", {
+		children: [t && X("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return n ? a ? Z("form", {
+	return n ? a ? X("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && su(() => n({ picked: t }))(e);
+			t.length && cu(() => n({ picked: t }))(e);
 		},
-		children: [c((e) => Z("label", {
+		children: [c((e) => X("label", {
 			class: "reply",
-			children: [Z("input", {
+			children: [X("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Z(au, { item: e })]
-		}, e.id)), Z($, {
+			}), X(ou, { item: e })]
+		}, e.id)), X(Q, {
 			type: "submit",
 			primary: !0,
-			children: o || q("write.send")
+			children: o || G("write.send")
 		})]
-	}) : Z("div", {
+	}) : X("div", {
 		class: "rich",
-		children: c((e) => Z("button", {
+		children: c((e) => X("button", {
 			type: "button",
 			class: "reply",
-			onClick: su(() => n({ picked: [e.id ?? ""] })),
-			children: [Z(au, { item: e }), Z(cs, { mirror: !0 })]
+			onClick: cu(() => n({ picked: [e.id ?? ""] })),
+			children: [X(ou, { item: e }), X(ls, { mirror: !0 })]
 		}, e.id))
-	}) : Z(x, { children: c((e) => Z(ou, {
+	}) : X(x, { children: c((e) => X(su, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var au = ({ item: { title: e, text: t } }) => Z("span", {
+var ou = ({ item: { title: e, text: t } }) => X("span", {
 	class: "grow",
 	dir: "auto",
-	children: [Z("b", { children: e }), t && Z("span", {
+	children: [X("b", { children: e }), t && X("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function ou({ item: e, isPicked: t }) {
-	return Z("span", {
+function su({ item: e, isPicked: t }) {
+	return X("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Z(is, { size: "small" }), e.title]
+		children: [t && X(as, { size: "small" }), e.title]
 	});
 }
-var su = (e) => ({ currentTarget: t }) => {
+var cu = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function cu({ content: e, pictures: t }) {
-	return Z("div", {
+function lu({ content: e, pictures: t }) {
+	return X("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Z("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => X("div", {
 			class: "slide",
 			children: [
-				t && Z(fu, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Z(du, {
+				t && X(pu, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? X(fu, {
 					url: a,
-					title: n || uu(a)
-				}) : Z(lu, {
+					title: n || du(a)
+				}) : X(uu, {
 					title: n,
 					file: o
 				}),
-				r && Z("span", {
+				r && X("span", {
 					class: "soft",
 					dir: "auto",
-					children: Z(_l, { text: r })
+					children: X(eu, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var lu = ({ title: e, file: t }) => Z("span", {
+var uu = ({ title: e, file: t }) => X("span", {
 	class: "row",
 	"data-file": t,
-	children: [Z(gs, {}), Z("b", {
+	children: [X(_s, {}), X("b", {
 		dir: "auto",
 		children: e
 	})]
-}), uu = (e) => {
-	let t = ol(e);
+}), du = (e) => {
+	let t = sl(e);
 	return t ? new URL(t).host : e;
 };
-function du({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? Z("a", {
+function fu({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? X("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Z(us, { size: "small" }),
-			Z("span", {
+			X(ds, { size: "small" }),
+			X("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Z(cs, { mirror: !0 })
+			X(ls, { mirror: !0 })
 		]
-	}) : Z("span", {
+	}) : X("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function fu({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : Z("img", {
+function pu({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : X("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -2076,34 +2077,34 @@ function fu({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var pu = {
+var mu = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, mu = {
+}, hu = {
 	email: "email",
 	phone: "tel"
-}, hu = ({ at: e = "", minutes: t }) => t ? `${J(e)} – ${J(Date.parse(e) + t * 6e4)}` : J(e), gu = {
-	quick_replies: iu,
-	list: iu,
+}, gu = ({ at: e = "", minutes: t }) => t ? `${K(e)} – ${K(Date.parse(e) + t * 6e4)}` : K(e), _u = {
+	quick_replies: au,
+	list: au,
 	time: function({ content: e, given: t, pick: n }) {
-		return Z("div", {
+		return X("div", {
 			class: "rich",
-			children: pc(e.items, ({ at: e = "" }) => di(e)).map(([e, r]) => Z("div", {
+			children: mc(e.items, ({ at: e = "" }) => pi(e)).map(([e, r]) => X("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [Z("b", {
+				children: [X("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? Z("button", {
+				}), r.map((e) => n ? X("button", {
 					type: "button",
 					class: "reply",
-					title: li(e.at ?? ""),
-					onClick: su(() => n({ picked: [e.id ?? ""] })),
-					children: hu(e)
-				}, e.id) : Z(ou, {
-					item: { title: hu(e) },
+					title: di(e.at ?? ""),
+					onClick: cu(() => n({ picked: [e.id ?? ""] })),
+					children: gu(e)
+				}, e.id) : X(su, {
+					item: { title: gu(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2112,30 +2113,30 @@ var pu = {
 	cards: 
 	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return Z("ul", {
+		return X("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Z("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => X("li", {
 				class: "slide",
 				children: [
-					r && Z(fu, { url: a }),
-					Z("b", {
+					r && X(pu, { url: a }),
+					X("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && Z("span", {
+					i && X("span", {
 						class: "soft",
 						dir: "auto",
-						children: Z(_l, { text: i })
+						children: X(eu, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? Z(du, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? X(fu, {
 						url: i,
 						title: r
-					}, r) : n ? Z("button", {
+					}, r) : n ? X("button", {
 						type: "button",
 						class: "reply",
-						onClick: su(() => n({ picked: [e] })),
+						onClick: cu(() => n({ picked: [e] })),
 						children: r
-					}, e) : Z(ou, {
+					}, e) : X(su, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2145,59 +2146,59 @@ var pu = {
 	},
 	form: function({ content: e, given: t, pick: n }) {
 		let { items: r, button: i } = e;
-		return n ? Z("form", {
+		return n ? X("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && su(() => n({ values: r }))(e);
+				Object.keys(r).length && cu(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(ec, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(tc, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : q("form.optional")),
+				hint: n ?? (i ? void 0 : G("form.optional")),
 				required: i,
-				type: pu[r] ?? "text",
+				type: mu[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: mu[r] ?? "on",
+				autocomplete: hu[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: q("form.choose")
-			}, e)), Z($, {
+				emptyLabel: G("form.choose")
+			}, e)), X(Q, {
 				type: "submit",
 				primary: !0,
-				children: i || q("write.send")
+				children: i || G("write.send")
 			})]
-		}) : Z("dl", {
+		}) : X("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => Z("div", { children: [Z("dt", {
+			children: r.map(({ id: e = "", title: n }) => X("div", { children: [X("dt", {
 				dir: "auto",
 				children: n
-			}), Z("dd", {
+			}), X("dd", {
 				dir: "auto",
 				children: t?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: cu,
-	media: cu
+	link: lu,
+	media: lu
 };
-function _u({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = gu[e.type];
-	return i ? Z(i, {
+function ed({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = _u[e.type];
+	return i ? X(i, {
 		content: e,
 		given: t,
 		pick: n,
 		pictures: r
 	}) : null;
 }
-function ed({ event: e, model: t, customer: n }) {
+function td({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Z(_u, {
+	if (!n) return X(ed, {
 		content: r,
 		given: o
 	});
@@ -2206,10 +2207,10 @@ function ed({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Z(_u, {
+	].includes(r.type) ? null : X(ed, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(dc(r, e), {
+		pick: s ? void 0 : (e) => n(fc(r, e), {
 			to: i,
 			...e
 		}),
@@ -2217,23 +2218,23 @@ function ed({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function td(e) {
+function nd(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-var nd = {
+var rd = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, rd = ({ kind: e }) => nd[e] ?? !0;
+}, id = ({ kind: e }) => rd[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function id({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = F(null), a = !!r?.limits.value?.allowed, o = F(t);
-	return o.current = t, P(() => void r?.loadLimits(), [r]), P(() => {
+function ad({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
+	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return od(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
+		if (r && e && a) return sd(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : X(x, { children: [X("input", {
 		ref: i,
 		type: "file",
 		hidden: !0,
@@ -2242,20 +2243,20 @@ function id({ model: e, audience: t = "all", low: n = !1 }) {
 		onChange: ({ currentTarget: e }) => {
 			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), Z($, {
+	}), X(Q, {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: q("file.send"),
-		icon: ls,
+		iconLabel: G("file.send"),
+		icon: us,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ad = (e) => [...e?.files ?? []];
-function od(e, t) {
+var od = (e) => [...e?.files ?? []];
+function sd(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ad(e.clipboardData);
+		let n = od(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2263,86 +2264,86 @@ function od(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ad(e.dataTransfer);
+		let n = od(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var sd = [
+var cd = [
 	410,
 	413,
 	415,
 	422
 ];
-function cd({ model: e }) {
+function ld({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? Z("div", {
+	return t?.uploads.value.length ? X("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": q("file.pending"),
-		children: t.uploads.value.map((t) => Z(ld, {
+		"aria-label": G("file.pending"),
+		children: t.uploads.value.map((t) => X(ud, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function ld({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = G(t.name), s = () => a.files?.cancel(e);
-	return Z("div", {
+function ud({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = fr(t.name), s = () => a.files?.cancel(e);
+	return X("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [Z("div", {
+		children: [X("div", {
 			class: "what file",
 			children: [
-				Z(gs, { size: "large" }),
-				Z("span", {
+				X(_s, { size: "large" }),
+				X("span", {
 					class: "cut grow",
 					dir: "auto",
 					children: t.name
 				}),
-				!i && Z($, {
+				!i && X(Q, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: q("file.cancel", { file: o }),
-					icon: fs,
+					iconLabel: G("file.cancel", { file: o }),
+					icon: ps,
 					onClick: s
 				}),
-				!i && Z("progress", {
+				!i && X("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": q("file.progress", { file: o })
+					"aria-label": G("file.progress", { file: o })
 				})
 			]
-		}), i ? Z("div", {
+		}), i ? X("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Z("p", { children: oi(i) }),
-				!sd.includes(i.status ?? 0) && Z($, {
+				X("p", { children: ci(i) }),
+				!cd.includes(i.status ?? 0) && X(Q, {
 					onClick: () => a.files?.retry(e),
-					children: q("file.again")
+					children: G("file.again")
 				}),
-				Z($, {
+				X(Q, {
 					bare: !0,
 					onClick: s,
-					children: q("talk.throwAway")
+					children: G("talk.throwAway")
 				})
 			]
-		}) : Z("span", {
+		}) : X("span", {
 			class: "at",
-			children: t.size > 0 && q("file.sent", {
-				sent: ii(n),
-				all: ii(t.size)
+			children: t.size > 0 && G("file.sent", {
+				sent: oi(n),
+				all: oi(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/files/files.ts
-var ud = 4, dd = 24e4, fd = aa, pd = class {
+var dd = 4, fd = 24e4, pd = sa, md = class {
 	constructor(e, t, n = "") {
-		Y(this, "uploads", z([])), Y(this, "limits", z(null)), Y(this, "through", void 0), Y(this, "session", void 0), Y(this, "token", void 0), Y(this, "links", new Map()), Y(this, "current", null), Y(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		q(this, "uploads", R([])), q(this, "limits", R(null)), q(this, "through", void 0), q(this, "session", void 0), q(this, "token", void 0), q(this, "links", new Map()), q(this, "current", null), q(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2350,11 +2351,11 @@ var ud = 4, dd = 24e4, fd = aa, pd = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await fd("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await pd("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: mi(),
+			id: gi(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2368,7 +2369,7 @@ var ud = 4, dd = 24e4, fd = aa, pd = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: mi(),
+			id: gi(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2381,14 +2382,14 @@ var ud = 4, dd = 24e4, fd = aa, pd = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: mi(),
+			id: gi(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = fd("GET /v1/sessions/{session}/files/{seq}", {
+		let r = pd("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2397,15 +2398,15 @@ var ud = 4, dd = 24e4, fd = aa, pd = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), pi).href
+			url: new URL(e.url.slice(1), hi).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + dd
+			until: Date.now() + fd
 		}), r;
 	}
 	remove(e) {
-		return fd("DELETE /v1/sessions/{session}/files/{seq}", {
+		return pd("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2422,11 +2423,11 @@ var ud = 4, dd = 24e4, fd = aa, pd = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= ud && !!n?.status;
-				n && na(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= dd && !!n?.status;
+				n && ia(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await gi(Math.max(n.retry_ms ?? 0, hi(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await ea(Math.max(n.retry_ms ?? 0, _i(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2437,14 +2438,14 @@ var ud = 4, dd = 24e4, fd = aa, pd = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, pi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, hi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...md(t),
+					...hd(t),
 					status: e
 				});
 			}, this.current = {
@@ -2454,7 +2455,7 @@ var ud = 4, dd = 24e4, fd = aa, pd = class {
 		});
 	}
 };
-function md(e) {
+function hd(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2462,11 +2463,11 @@ function md(e) {
 	}
 }
 // src/conversation/model.ts
-var hd = 30, gd = 8e3, _d = 9e5, ef = class {
+var gd = 30, _d = 8e3, ef = 9e5, tf = class {
 	constructor(e) {
-		Y(this, "session", void 0), Y(this, "thread", void 0), Y(this, "events", z([])), Y(this, "parties", z(new Map())), Y(this, "outbox", z([])), Y(this, "typists", z(new Map())), Y(this, "answers", z(new Map())), Y(this, "originals", z(new Map())), Y(this, "read", z(0)), Y(this, "files", void 0), Y(this, "options", void 0), Y(this, "mine", new Set()), Y(this, "eventList", []), Y(this, "partyMap", new Map()), Y(this, "answerMap", new Map()), Y(this, "readUpTo", 0), Y(this, "flushedAt", -30), Y(this, "flushTimer", void 0), Y(this, "typingTimers", new Map()), Y(this, "originalTimers", new Map()), Y(this, "markedRead", 0);
+		q(this, "session", void 0), q(this, "thread", void 0), q(this, "events", R([])), q(this, "parties", R(new Map())), q(this, "outbox", R([])), q(this, "typists", R(new Map())), q(this, "answers", R(new Map())), q(this, "originals", R(new Map())), q(this, "read", R(0)), q(this, "files", void 0), q(this, "options", void 0), q(this, "mine", new Set()), q(this, "eventList", []), q(this, "partyMap", new Map()), q(this, "answerMap", new Map()), q(this, "readUpTo", 0), q(this, "flushedAt", -30), q(this, "flushTimer", void 0), q(this, "typingTimers", new Map()), q(this, "originalTimers", new Map()), q(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new pd(t, e.token, e.through) : null, this.thread = new ga({
+		this.options = e, this.session = t, this.files = e.token ? new md(t, e.token, e.through) : null, this.thread = new _a({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2480,7 +2481,7 @@ var hd = 30, gd = 8e3, _d = 9e5, ef = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || _a(this.thread, e);
+		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || eo(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2504,17 +2505,17 @@ var hd = 30, gd = 8e3, _d = 9e5, ef = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), gd))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), _d))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), _d);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), ef);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => td(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => nd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2534,7 +2535,7 @@ var hd = 30, gd = 8e3, _d = 9e5, ef = class {
 		this.thread.dispose();
 	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), td(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), nd(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2555,45 +2556,45 @@ var hd = 30, gd = 8e3, _d = 9e5, ef = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= hd ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), hd - e);
+		e >= gd ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), gd - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), gt(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function tf({ model: e, onEdit: t, explain: n = oi, describeWrite: r = () => "", actions: i, id: a }) {
+function nf({ model: e, onEdit: t, explain: n = ci, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return Z("div", {
+	return X("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": q("talk.pending"),
+		"aria-label": G("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return Z("div", {
+			return X("div", {
 				class: `message mine last ${a.state}`,
 				"data-id": a.frame.id,
 				children: [
-					Z("div", {
+					X("div", {
 						class: "what",
 						...s ? { tabIndex: 0 } : {},
-						children: Z("p", {
+						children: X("p", {
 							class: "text",
 							dir: "auto",
-							children: Z(_l, { text: a.frame.content ? fc(o, a.frame.content) : o })
+							children: X(eu, { text: a.frame.content ? pc(o, a.frame.content) : o })
 						})
 					}),
-					s ? Z(nf, {
+					s ? X(rf, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
-					}) : Z("span", {
+					}) : X("span", {
 						class: "at state",
-						children: [Z(ss, { size: "small" }), q("talk.sending")]
+						children: [X(cs, { size: "small" }), G("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2601,80 +2602,80 @@ function tf({ model: e, onEdit: t, explain: n = oi, describeWrite: r = () => "",
 		})
 	});
 }
-function nf({ entry: e, reason: t, model: n, onEdit: r }) {
-	return Z("div", {
+function rf({ entry: e, reason: t, model: n, onEdit: r }) {
+	return X("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			Z("p", { children: t }),
-			e.frame.text !== void 0 && Z($, {
+			X("p", { children: t }),
+			e.frame.text !== void 0 && X(Q, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: q("talk.takeBack")
+				children: G("talk.takeBack")
 			}),
-			Z($, {
+			X(Q, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: q("talk.throwAway")
+				children: G("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var rf = {
+var af = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function af(e) {
-	return G(e?.nick || q("talk.someone"));
+function of(e) {
+	return fr(e?.nick || G("talk.someone"));
 }
-var of = (e, t) => {
+var sf = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : q(e, { name: af(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : G(e, { name: of(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return q(rf[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? q("talk.renamed", { name: G(e.nick) }) : e.kind === "file" ? q("talk.file", {
-			name: af(t.party(e.by)),
-			file: G(e.name)
+		case "closed": return G(af[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? G("talk.renamed", { name: fr(e.nick) }) : e.kind === "file" ? G("talk.file", {
+			name: of(t.party(e.by)),
+			file: fr(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function sf({ model: e }) {
-	return Z("div", {
+function cf({ model: e }) {
+	return X("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
-			return Z("div", {
+			return X("div", {
 				class: "message theirs last",
-				children: [Z(tc, {
+				children: [X(nc, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
-				}), Z("div", {
+				}), X("div", {
 					class: "what",
-					children: [Z("span", {
+					children: [X("span", {
 						class: "unseen",
-						children: q("talk.typing", { name: af(r) })
-					}), n ? Z("span", {
+						children: G("talk.typing", { name: of(r) })
+					}), n ? X("span", {
 						class: "preview",
 						dir: "auto",
 						children: n
-					}) : Z("span", {
+					}) : X("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							Z("i", {}),
-							Z("i", {}),
-							Z("i", {})
+							X("i", {}),
+							X("i", {}),
+							X("i", {})
 						]
 					})]
 				})]
@@ -2683,99 +2684,99 @@ function sf({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function cf({ label: e, by: t, model: n }) {
-	return e ? Z("p", {
+function lf({ label: e, by: t, model: n }) {
+	return e ? X("p", {
 		class: "author",
 		children: e
-	}) : Z("span", {
+	}) : X("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? q("talk.you") : af(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? G("talk.you") : of(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var lf = [
+var uf = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function uf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
-	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = U(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+function df({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = H(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = lf.includes(c) && !!t.files && !p.value;
-	return Z("div", {
+	}, () => p.value = !0), h = uf.includes(c) && !!t.files && !p.value;
+	return X("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
 		"data-id": e.id,
 		children: [
-			r && Z(as, {}),
-			!r && !f && Z(tc, {
+			r && X(os, {}),
+			!r && !f && X(nc, {
 				name: t.party(u)?.nick ?? "",
 				highlighted: !0
 			}),
-			Z("div", {
+			X("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? Z("b", { children: r }) : Z(cf, {
+					r ? X("b", { children: r }) : X(lf, {
 						label: i,
 						by: u,
 						model: t
 					}),
-					n ? Z("p", {
+					n ? X("p", {
 						class: "soft",
-						children: q("file.gone", { file: G(o) })
-					}) : h ? Z(df, {
+						children: G("file.gone", { file: fr(o) })
+					}) : h ? X(ff, {
 						seq: l,
 						name: o,
 						model: t,
 						onError: () => p.value = !0
-					}) : Z("button", {
+					}) : X("button", {
 						type: "button",
 						class: "open",
 						onClick: m,
 						disabled: !t.files,
 						children: [
-							Z(gs, { size: "large" }),
-							Z("span", {
+							X(_s, { size: "large" }),
+							X("span", {
 								class: "cut",
 								dir: "auto",
 								children: o
 							}),
-							Z("span", {
+							X("span", {
 								class: "soft",
-								children: ii(s)
+								children: oi(s)
 							}),
-							t.files && Z(ds, {}),
-							t.files && Z("span", {
+							t.files && X(fs, {}),
+							t.files && X("span", {
 								class: "unseen",
-								children: q("file.save")
+								children: G("file.save")
 							})
 						]
 					}),
-					p.value && !n && Z("p", {
+					p.value && !n && X("p", {
 						class: "trouble",
-						children: q("file.trouble")
+						children: G("file.trouble")
 					})
 				]
 			}),
-			Z("span", {
+			X("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && Z(ff, {
+				children: [!n && t.files?.through === "" && (f || a) && X(pf, {
 					seq: l,
 					name: o,
 					model: t
-				}), Z("time", {
+				}), X("time", {
 					dateTime: d,
-					title: li(d),
-					children: J(d)
+					title: di(d),
+					children: K(d)
 				})]
 			})
 		]
 	});
 }
-function df({ seq: e, name: t, model: n, onError: r }) {
-	let i = U(""), a = U(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	P(() => void o(!1), [e]);
+function ff({ seq: e, name: t, model: n, onError: r }) {
+	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	N(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
@@ -2784,7 +2785,7 @@ function df({ seq: e, name: t, model: n, onError: r }) {
 			i?.close(), r();
 		});
 	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return Z("a", {
+	return X("a", {
 		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
@@ -2792,8 +2793,8 @@ function df({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": q("file.open", { file: G(t) }),
-		children: Z("img", {
+		"aria-label": G("file.open", { file: fr(t) }),
+		children: X("img", {
 			src: i.value || void 0,
 			alt: t,
 			onLoad: () => a.value = 0,
@@ -2803,146 +2804,146 @@ function df({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function ff({ seq: e, name: t, model: n }) {
-	let r = U(!1), i = () => {
+function pf({ seq: e, name: t, model: n }) {
+	let r = H(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
-	return r.value ? Z($, {
+	return r.value ? X(Q, {
 		small: !0,
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: q("file.sure")
-	}) : Z($, {
+		children: G("file.sure")
+	}) : X(Q, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: q("file.remove", { file: G(t) }),
-		icon: fs,
+		iconLabel: G("file.remove", { file: fr(t) }),
+		icon: ps,
 		onClick: i
 	});
 }
 // src/conversation/timeline/Day.tsx
-var pf = z(Date.now());
+var mf = R(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(pf.value).getDate() && (pf.value = Date.now());
+	new Date().getDate() !== new Date(mf.value).getDate() && (mf.value = Date.now());
 }, 3e4);
-function mf({ at: e }) {
-	return Z("p", {
+function hf({ at: e }) {
+	return X("p", {
 		class: "day",
-		children: di(e, pf.value)
+		children: pi(e, mf.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function hf({ event: e, model: t, original: n, shown: r = e.text }) {
+function gf({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Z(x, { children: [Z(tu, {
+	return X(x, { children: [X(nu, {
 		text: i ? i.text : r,
 		markdown: o
-	}), i && Z("p", {
+	}), i && X("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var gf = ({ at: e }) => Z("time", {
+var _f = ({ at: e }) => X("time", {
 	dateTime: e,
-	title: li(e),
-	children: J(e)
+	title: di(e),
+	children: K(e)
 });
-function _f({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function ep({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Z(tp, {
+	if (r !== null) return X(np, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(ed, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && X(td, {
 		event: o,
 		model: t,
 		customer: n
 	}), f = !l || l.role === "bot" || l.role === "flow";
-	return Z("div", {
+	return X("div", {
 		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? Z(tc, {
+			!s && (c ? X(nc, {
 				name: l?.nick ?? "",
 				highlighted: !f,
-				...f ? { icon: hs } : {}
-			}) : Z("span", { class: "face none" })),
-			Z("div", {
+				...f ? { icon: gs } : {}
+			}) : X("span", { class: "face none" })),
+			X("div", {
 				class: "what",
 				children: [
-					Z(cf, {
+					X(lf, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					Z(hf, {
+					X(gf, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? fc(o.text, u) : o.text
+						shown: u ? pc(o.text, u) : o.text
 					}),
 					!n && d
 				]
 			}),
 			n && d,
-			Z("span", {
+			X("span", {
 				class: "at",
-				children: [s && Z(ep, {
+				children: [s && X(tp, {
 					seq: o.seq,
 					model: t
-				}), Z(gf, { at: o.at })]
+				}), X(_f, { at: o.at })]
 			})
 		]
 	});
 }
-function ep({ seq: e, model: t }) {
+function tp({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return Z(x, { children: [Z(n ? os : is, { size: "small" }), Z("span", {
+	return X(x, { children: [X(n ? ss : as, { size: "small" }), X("span", {
 		class: "mark",
-		children: q(n ? "talk.read" : "talk.sent")
+		children: G(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function tp({ event: e, to: t, ...n }) {
-	return Z("div", {
+function np({ event: e, to: t, ...n }) {
+	return X("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			Z(as, {}),
-			Z("div", {
+			X(os, {}),
+			X("div", {
 				class: "what",
-				children: [Z("b", { children: t }), Z(hf, {
+				children: [X("b", { children: t }), X(gf, {
 					event: e,
 					...n
 				})]
 			}),
-			Z("span", {
+			X("span", {
 				class: "at",
-				children: Z(gf, { at: e.at })
+				children: X(_f, { at: e.at })
 			})
 		]
 	});
 }
-function np({ event: e, model: t }) {
+function rp({ event: e, model: t }) {
 	let { url: n } = e;
-	return Z("p", {
+	return X("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			q("talk.shared", { name: t.isMine(e.by) ? q("talk.you") : af(t.parties.value.get(e.by ?? 0)) }),
+			G("talk.shared", { name: t.isMine(e.by) ? G("talk.you") : of(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? Z("a", {
+			/^https?:\/\//i.test(n) ? X("a", {
 				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
 				children: n
-			}) : Z("span", {
+			}) : X("span", {
 				dir: "auto",
 				children: n
 			})
@@ -2950,58 +2951,58 @@ function np({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var rp = (e) => `e${e.seq}`;
-function ip(e, { model: t, describe: n, unread: r }) {
+var ip = (e) => `e${e.seq}`;
+function ap(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = ap(s, t, n, a);
-		e && (o && ui(o.at, s.at) === 0 || i.push({
+		let e = op(s, t, n, a);
+		e && (o && fi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), op(i.at(-1), e), i.push(e), o = s);
+		}), sp(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function ap(e, t, n, r) {
+function op(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: rp(e),
+		key: ip(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: rp(e),
+		key: ip(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: rp(e),
+		key: ip(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: rp(e),
+		key: ip(e),
 		event: e,
 		text: i
 	};
 }
-function op(e, t) {
+function sp(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var sp = 120, cp = 80;
-function lp({ model: e, describe: t = of, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = F(null), u = F(!0), d = F(0), f = F(0), p = U(sp), m = rt(() => dn(() => (e.parties.value, ip(e.events.value, {
+var cp = 120, lp = 80;
+function up({ model: e, describe: t = sf, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(cp), m = it(() => fn(() => (e.parties.value, ap(e.events.value, {
 		model: e,
 		describe: (n) => t(n, e),
 		unread: o
@@ -3014,18 +3015,18 @@ function lp({ model: e, describe: t = of, whisper: n, author: r, original: i, cu
 		e && u.current && (e.scrollTop = e.scrollHeight);
 	}, v = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += sp);
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += cp);
 	};
-	return nt(() => {
+	return rt(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), nt(_), nt(() => void (fl.peek() ? Promise.resolve() : ml ??= hl()), []), P(() => {
+	}, [p.value]), rt(_), rt(() => void (pl.peek() ? Promise.resolve() : hl ??= gl()), []), N(() => {
 		let { current: e } = l;
 		if (!e) return;
 		let t = new ResizeObserver(_);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, []), Z("section", {
+	}, []), X("section", {
 		class: "roll",
 		ref: l,
 		onScroll: () => {
@@ -3033,28 +3034,28 @@ function lp({ model: e, describe: t = of, whisper: n, author: r, original: i, cu
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < cp;
-			u.current = n || u.current && !t, e.scrollTop < cp ? v() : u.current && p.value > sp && (p.value = sp);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < lp;
+			u.current = n || u.current && !t, e.scrollTop < lp ? v() : u.current && p.value > cp && (p.value = cp);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": q("talk.messages"),
-		children: Z("div", {
+		"aria-label": G("talk.messages"),
+		children: X("div", {
 			class: r ? "flow authored" : "flow",
 			children: [
-				g && Z("button", {
+				g && X("button", {
 					type: "button",
 					class: "button bare earlier",
 					onClick: v,
-					children: q("talk.earlier")
+					children: G("talk.earlier")
 				}),
-				Z("div", {
+				X("div", {
 					class: "log",
 					id: s,
 					role: "log",
-					"aria-label": q("talk.messages"),
+					"aria-label": G("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => Z(up, {
+					children: h.map((t) => X(dp, {
 						row: t,
 						model: e,
 						whisper: n,
@@ -3068,23 +3069,23 @@ function lp({ model: e, describe: t = of, whisper: n, author: r, original: i, cu
 		})
 	});
 }
-function up({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function dp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Z(mf, { at: e.at });
-		case "new": return Z("p", {
+		case "day": return X(hf, { at: e.at });
+		case "new": return X("p", {
 			class: "fresh",
-			children: q("talk.new")
+			children: G("talk.new")
 		});
-		case "line": return Z("p", {
+		case "line": return X("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Z(np, {
+		case "link": return X(rp, {
 			event: e.event,
 			model: t
 		});
-		case "file": return Z(uf, {
+		case "file": return X(df, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3092,7 +3093,7 @@ function up({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Z(_f, {
+		case "message": return X(ep, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3102,53 +3103,99 @@ function up({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 		});
 	}
 }
-// src/chat/host.ts
-var dp = z(!_o), fp = z({}), pp = z({});
-function mp(e, t = {}) {
-	_o && window.parent.postMessage({
+// src/chat/currentPage.ts
+var fp = 5e3, pp = 100, mp = class {
+	constructor(e) {
+		q(this, "store", void 0), q(this, "key", `page.${Y.service}`), q(this, "timer", void 0), this.store = e;
+	}
+	created(e, t) {
+		this.store.set(this.key, {
+			session: e,
+			page: t,
+			count: 1,
+			at: Date.now()
+		});
+	}
+	report(e, t) {
+		this.stop();
+		let { session: n, token: r } = e, i = this.store.get(this.key), a = i?.session === n ? i : {
+			session: n,
+			page: "",
+			count: 0,
+			at: 0
+		};
+		if (a.page === t || a.count >= pp) return;
+		let o = Math.min(a.at + fp - Date.now(), fp);
+		this.timer = setTimeout(() => {
+			let e = {
+				...a,
+				count: a.count + 1,
+				at: Date.now()
+			};
+			this.store.set(this.key, e);
+			let i = {
+				id: gi(),
+				set: { "customer.page": t }
+			};
+			J("POST /v1/sessions/{session}/data", {
+				token: r,
+				path: { session: n },
+				body: i
+			}).then(() => this.store.set(this.key, {
+				...e,
+				page: t
+			}), () => null);
+		}, o);
+	}
+	stop() {
+		clearTimeout(this.timer);
+	}
+}, hp = 512, gp = R(!es), _p = R({}), em = R({}), tm = R("");
+function $(e, t = {}) {
+	es && window.parent.postMessage({
 		holdfast: e,
-		service: X.service,
+		service: Y.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && _o && (t?.holdfast === "shown" && (dp.value = t.on), t?.holdfast === "identify" && (fp.value = {
-		...fp.value,
-		...hp(t.known)
-	}), t?.holdfast === "set" && (pp.value = {
-		...pp.value,
-		...hp(t.data)
+	e === window.parent && es && (t?.holdfast === "shown" && (gp.value = t.on), t?.holdfast === "identify" && (_p.value = {
+		..._p.value,
+		...nm(t.known)
+	}), t?.holdfast === "page" && (tm.value = String(t.page).slice(0, hp)), t?.holdfast === "set" && (em.value = {
+		...em.value,
+		...nm(t.data)
 	}));
 });
-var hp = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), gp = new ro("localStorage", "holdfast."), _p = z(gp.get("sound") ?? !0);
-V(() => gp.set("sound", _p.value));
-var em = null;
-function tm() {
-	if (_p.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		em ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) nm(em, em.currentTime + e, t);
+var nm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), rm = new io("localStorage", "holdfast."), im = R(rm.get("sound") ?? !0);
+B(() => rm.set("sound", im.value));
+var am = null;
+function om() {
+	if (im.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		am ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) sm(am, am.currentTime + e, t);
 	} catch {}
 }
-function nm(e, t, n) {
+function sm(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/visit.ts
-var rm = (e) => !!e?.session;
-function im(e, t) {
+var cm = (e) => !!e?.session;
+function lm(e, t) {
 	let { key: n, contact: r, data: i, invitation: a, invited: o = "" } = e, [s, c, l] = [
 		e.nick,
 		e.text,
 		e.identity
 	].map((e) => e || void 0), u = { "Idempotency-Key": n };
-	return a ? oa("POST /v1/sessions/{session}/join", {
+	return a ? J("POST /v1/sessions/{session}/join", {
 		path: { session: o },
 		header: u,
 		body: {
 			invitation: a,
 			nick: s
 		}
-	}) : oa("POST /v1/sessions", {
+	}) : J("POST /v1/sessions", {
 		header: u,
 		body: {
 			service: t,
@@ -3160,16 +3207,40 @@ function im(e, t) {
 		}
 	});
 }
-var am = class {
+async function um(e, t) {
+	let { session: n, token: r } = e, i = await ca(() => J("POST /v1/sessions/{session}/reopen", {
+		token: r,
+		path: { session: n }
+	}), t);
+	return {
+		...e,
+		...i
+	};
+}
+var dm = {
+	live: 3,
+	asynchronous: 29
+};
+async function fm(e, t, n) {
+	let r = dm[n ? "asynchronous" : "live"];
+	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
+	let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/token", {
+		token: a,
+		path: { session: i },
+		body: {}
+	}).catch(() => null);
+	o && t.get()?.session === i && t.keep(Object.assign(e, o));
+}
+var pm = class {
 	constructor(e, t) {
-		Y(this, "store", void 0), Y(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
+		q(this, "store", void 0), q(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
 	get() {
 		return this.store.get(this.name);
 	}
 	begin(e) {
 		let t = {
-			key: mi(),
+			key: gi(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3186,81 +3257,88 @@ var am = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, om = class {
+}, mm = class {
 	constructor() {
-		Y(this, "number", z(null)), Y(this, "timer", void 0), Y(this, "turn", 0);
+		q(this, "number", R(null)), q(this, "minutes", R(null)), q(this, "timer", void 0), q(this, "turn", 0);
 	}
 	async wait(e) {
 		this.turn += 1;
 		let { turn: t } = this;
 		clearTimeout(this.timer), this.number.value ??= 0;
-		let { session: n, token: r } = e, i = await oa("GET /v1/sessions/{session}", {
+		let { session: n, token: r } = e, i = await J("GET /v1/sessions/{session}", {
 			token: r,
 			path: { session: n }
 		}).catch(() => null);
 		if (t === this.turn) {
-			if (i && (this.number.value = i.queue?.state !== "none" && i.queue?.position || 0), i && i.state !== "online") return this.over();
+			if (i && (this.number.value = i.queue?.state !== "none" && i.queue?.position || 0), i && (this.minutes.value = i.queue?.wait_s === void 0 ? null : Math.max(1, Math.round(i.queue.wait_s / 60))), i && i.state !== "online") return this.over();
 			this.timer = setTimeout(() => void this.wait(e), 3e3 + Math.random() * 1e3);
 		}
 	}
 	over() {
-		this.turn += 1, clearTimeout(this.timer), this.number.value = null;
+		this.turn += 1, clearTimeout(this.timer), this.number.value = null, this.minutes.value = null;
 	}
-}, sm = class {
+}, hm = class {
 	constructor() {
-		Y(this, "left", z(null)), Y(this, "timer", void 0);
+		q(this, "left", R(null)), q(this, "timer", void 0);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = _i.secondsUntil(e);
+			this.left.value = ta.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, cm = [
+}, gm = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
-], lm = 3, um = new ro("localStorage", "holdfast."), dm = class {
-	constructor() {
-		Y(this, "view", z("form")), Y(this, "model", z(null)), Y(this, "line", z("")), Y(this, "ended", z("")), Y(this, "asks", z(!1)), Y(this, "trouble", z("")), Y(this, "unread", z(0)), Y(this, "peek", z(null)), Y(this, "place", new om()), Y(this, "idle", new sm()), Y(this, "question", lc(um, `question.${X.service}`)), Y(this, "text", lc(um, `draft.${X.service}`)), Y(this, "partner", dn(() => {
+], _m = new io("localStorage", "holdfast."), eh = class {
+	constructor(e) {
+		q(this, "view", R("form")), q(this, "model", R(null)), q(this, "line", R("")), q(this, "ended", R("")), q(this, "asks", R(!1)), q(this, "trouble", R("")), q(this, "unread", R(0)), q(this, "peek", R(null)), q(this, "place", new mm()), q(this, "idle", new hm()), q(this, "question", uc(_m, `question.${Y.service}`)), q(this, "text", uc(_m, `draft.${Y.service}`)), q(this, "partner", fn(() => {
 			let { value: e } = this.model;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), Y(this, "visits", void 0), Y(this, "visit", void 0), Y(this, "connection", null), Y(this, "isInvited", X.invited !== null), this.visits = new am(um, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), rm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), V(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
+		})), q(this, "canReopen", fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), q(this, "service", void 0), q(this, "pages", new mp(_m)), q(this, "isReopening", !1), q(this, "visits", void 0), q(this, "visit", void 0), q(this, "connection", null), q(this, "isInvited", Y.invited !== null), this.service = e, this.visits = new pm(_m, Y.invited ? `invited.${Y.invited.session}` : Y.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), cm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
+			let [e, t] = [tm.value, this.line.value === "connected"];
+			e && t && cm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		}), B(() => {
+			let t = !!e.value?.async;
+			this.model.value && cm(this.visit) && fm(this.visit, this.visits, t);
+		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = fp.value, a = {
-			...hm({
+		let { token: t, name: n, email: r, phone: i } = _p.value, a = {
+			...ih({
 				name: n,
 				email: r,
 				phone: i
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": W.value,
-			...gm(pp.value),
+			"customer.language": U.value,
+			...ih({ "customer.page": tm.value }),
+			...ah(em.value),
 			...e.data
 		}, s = {
-			...hm({
+			...ih({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
 			}),
 			...Object.keys(a).length && !this.isInvited ? { contact: a } : {},
 			...Object.keys(o).length && !this.isInvited ? { data: o } : {},
-			...this.isInvited && X.invited ? {
-				invitation: X.invited.invitation,
-				invited: X.invited.session
+			...this.isInvited && Y.invited ? {
+				invitation: Y.invited.invitation,
+				invited: Y.invited.session
 			} : {}
 		};
 		this.create(this.visits.begin(s));
 	}
 	say(e) {
-		this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && cm(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3278,33 +3356,42 @@ var am = class {
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new am(um, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), rm(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new pm(_m, Y.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), cm(this.visit) && this.open(this.visit);
+	}
+	async reopen(e, t) {
+		if (this.text.value = t, this.isReopening) return;
+		this.isReopening = !0;
+		let n = await um(e, () => this.line.value = "reconnecting").catch(() => null);
+		if (this.isReopening = !1, this.visit === e) {
+			if (!n) return this.again();
+			this.visits.keep(n), this.open(n), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), this.say(t));
+		}
 	}
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await sa(() => im(e, X.service), () => this.line.value = "reconnecting");
+			let t = await ca(() => lm(e, Y.service), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				...hm({ nick: r })
+				...ih({ nick: r })
 			};
-			this.visits.keep(i), this.question.value = "", this.open(i), e.invitation && e.text && this.say(e.text);
+			this.visits.keep(i), this.question.value = "", this.pages.created(t.session, e.data?.["customer.page"] ?? ""), this.open(i), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
 			this.visit === e && this.notCreated(e, t);
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, ht(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = fm(e, t), this.view.value = "form", this.line.value = "";
+		this.visits.forget(e), this.visit = null, gt(() => {
+			this.question.value ||= e.text ?? "", this.trouble.value = th(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new ef({
+		let { session: t, party: n } = e, r = new tf({
 			session: t,
-			store: um,
+			store: _m,
 			isMe: (e) => e.party === n,
 			transmit: (e) => this.connection?.transmit(e),
 			reconnect: () => this.connection?.reconnect(),
@@ -3312,12 +3399,12 @@ var am = class {
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), ht(() => {
+		this.connect(e, r), gt(() => {
 			this.model.value = r, this.ended.value = "", this.view.value = "talk";
-		}), this.renew(e);
+		});
 	}
 	connect(e, t) {
-		this.connection = new to({
+		this.connection = new no({
 			session: e.session,
 			token: e.token,
 			thread: t.thread,
@@ -3330,212 +3417,207 @@ var am = class {
 			}
 		}), this.connection.start();
 	}
-	async renew(e) {
-		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > lm * 864e5) return;
-		let { session: t, token: n } = e, r = await oa("POST /v1/sessions/{session}/token", {
-			token: n,
-			path: { session: t },
-			body: {}
-		}).catch(() => ({}));
-		this.visits.keep(Object.assign(e, r));
-	}
 	happened(e, t) {
 		let n = this.model.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && mm(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
-		let r = td(e);
-		r === null || e.by === t.party || _i.now() - Date.parse(e.at) > 6e4 || (pm() || (this.unread.value += 1, dp.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && rh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
+		let r = nd(e);
+		r === null || e.by === t.party || ta.now() - Date.parse(e.at) > 6e4 || (nh() || (this.unread.value += 1, gp.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), tm()), queueMicrotask(() => this.looked()));
+		}), om()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, ht(() => {
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, gt(() => {
 			this.model.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		rm(e) && this.view.value === "form" && this.open(e);
+		cm(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		dp.value && pm() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		gp.value && nh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
 };
-function fm(e, t) {
-	return t instanceof ra ? e.invitation && [
+function th(e, t) {
+	return t instanceof aa ? e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? q("refused.invitation") : oi(t.details) : oi({});
+	].includes(t.status) ? G("refused.invitation") : ci(t.details) : ci({});
 }
-var pm = () => dp.peek() && document.visibilityState === "visible" && (document.hasFocus() || !dp.peek());
-function mm(e, t) {
-	return e.type === "message" ? cm.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? rd(e) : e.type === "closed";
+var nh = () => gp.peek() && document.visibilityState === "visible" && (document.hasFocus() || !gp.peek());
+function rh(e, t) {
+	return e.type === "message" ? gm.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? id(e) : e.type === "closed";
 }
-var hm = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), gm = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+var ih = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), ah = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
 // src/i18n/names.ts
-function _m(e, t = e) {
+function oh(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var eh = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function th(e) {
-	let t = (t) => e.isMine(t) ? q("talk.you") : e.party(t)?.nick || q("talk.someone");
+var sh = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function ch(e) {
+	let t = (t) => e.isMine(t) ? G("talk.you") : e.party(t)?.nick || G("talk.someone");
 	return e.events.value.flatMap((n) => {
-		if (n.type === "message") return [`${J(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${J(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = of(n, e);
-		return r ? [`${J(n.at)} ${eh(r)}`] : [];
+		if (n.type === "message") return [`${K(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${K(n.at)} ${t(n.by)}: ${n.url}`];
+		let r = sf(n, e);
+		return r ? [`${K(n.at)} ${sh(r)}`] : [];
 	});
 }
-function nh(e, t) {
+function lh(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		li(n),
+		di(n),
 		"",
-		...th(e),
+		...ch(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${q("copy.title", { day: eh(di(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${G("copy.title", { day: sh(pi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function rh({ chat: e, title: t }) {
-	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value;
-	return Z("section", {
+function uh({ chat: e, title: t }) {
+	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value, o = e.place.minutes.value;
+	return X("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Z(lp, {
+			n && X(up, {
 				model: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					Z(sf, { model: n }),
-					Z(tf, {
+					X(cf, { model: n }),
+					X(nf, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = ah(e.text.value, t)
+						onEdit: (t) => e.text.value = fh(e.text.value, t)
 					}),
-					Z(cd, { model: n }),
-					e.ended.value === "token" && Z("p", {
+					X(ld, { model: n }),
+					e.ended.value === "token" && X("p", {
 						class: "event",
-						children: q("refused.gone")
+						children: G("refused.gone")
 					})
 				]
 			}, n.session),
-			Z("div", {
+			X("div", {
 				id: "queue",
 				class: "place",
 				role: "status",
 				hidden: a === null,
-				children: [a !== null && Z("b", { children: a ? q("wait.place", { count: a }) : q("wait.moment") }), !!a && Z("p", {
-					class: "soft",
-					children: q("wait.more")
-				})]
+				children: [
+					a !== null && X("b", { children: a ? G("wait.place", { count: a }) : G("wait.moment") }),
+					!!a && o !== null && X("p", { children: G("wait.estimate", { count: o }) }),
+					!!a && X("p", {
+						class: "soft",
+						children: G("wait.more")
+					})
+				]
 			}),
-			Z(ih, { chat: e }),
-			n && !i && Z(oc, {
+			X(dh, { chat: e }),
+			n && (!i || e.canReopen.value) && X(sc, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: Z(id, { model: n }),
+				before: !i && X(ad, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
-			Z("div", {
+			X("div", {
 				id: "after",
-				hidden: !r,
-				children: [Z($, {
+				hidden: !r || e.canReopen.value,
+				children: [X(Q, {
 					primary: !0,
 					id: "again",
-					icon: ps,
+					icon: ms,
 					onClick: () => e.again(),
-					children: q("menu.new")
-				}), Z($, {
-					icon: ds,
-					onClick: () => n && nh(n, t),
-					children: q("menu.save")
+					children: G("menu.new")
+				}), X(Q, {
+					icon: fs,
+					onClick: () => n && lh(n, t),
+					children: G("menu.save")
 				})]
 			})
 		]
 	});
 }
-function ih({ chat: e }) {
+function dh({ chat: e }) {
 	let t = e.idle.left.value;
-	return Z(x, { children: [Z("p", {
+	return X(x, { children: [X("p", {
 		id: "idle",
 		class: "notice",
 		role: "alert",
 		hidden: t === null,
-		children: t ? q("idle.left", { count: t }) : q("idle.over")
-	}), Z("p", {
+		children: t ? G("idle.left", { count: t }) : G("idle.over")
+	}), X("p", {
 		class: "notice",
 		role: "status",
 		hidden: e.line.value !== "reconnecting",
-		children: q("line.reconnecting")
+		children: G("line.reconnecting")
 	})] });
 }
-var ah = (e, t) => e.trim() ? `${t}
-${e}` : t, oh = new ro("localStorage", "holdfast."), sh = [
+var fh = (e, t) => e.trim() ? `${t}
+${e}` : t, ph = new io("localStorage", "holdfast."), mh = [
 	"name",
 	"email",
 	"phone"
-], ch = {
+], hh = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, lh = {
+}, gh = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, uh = () => [{
+}, _h = () => [{
 	name: "name",
-	label: q("form.name"),
+	label: G("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function dh(e, t) {
+function eg(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = q("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = q("form.email"));
+		a && !e ? n[r] = G("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = G("form.email"));
 	}
 	return n;
 }
-function fh({ chat: e, service: t, hidden: n }) {
-	let r = U({}), i = t?.fields.length ? t.fields : uh(), a = e.view.value === "starting";
-	return Z("form", {
+function tg({ chat: e, service: t, hidden: n }) {
+	let r = H({}), i = t?.fields.length ? t.fields : _h(), a = e.view.value === "starting";
+	return X("form", {
 		id: "welcome",
 		class: "form",
 		hidden: n,
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = dh(i, c);
+			e.question.value = l, r.value = eg(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => sh.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !sh.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => mh.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !mh.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Z(ec, {
-				label: q("form.question"),
+			X(tc, {
+				label: G("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3544,34 +3626,34 @@ function fh({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Z(ph, {
+			i.map((e) => X(ng, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
-			Z("p", {
+			X("p", {
 				id: "trouble",
 				class: e.trouble.value ? "trouble" : "unseen",
 				role: "alert",
 				children: e.trouble.value || Object.values(r.value)[0]
 			}),
-			Z($, {
+			X(Q, {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: q(a ? "line.connecting" : "form.start")
+				children: G(a ? "line.connecting" : "form.start")
 			})
 		]
 	});
 }
-function ph({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = lc(oh, `field.${n}`), c = fp.value[n];
-	return Z(ec, {
+function ng({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = uc(ph, `field.${n}`), c = _p.value[n];
+	return X(tc, {
 		label: r,
-		hint: a ? "" : q("form.optional"),
+		hint: a ? "" : G("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: ch[i],
-		autocomplete: lh[n] ?? "off",
+		type: hh[i],
+		autocomplete: gh[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3582,7 +3664,7 @@ function ph({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			emptyLabel: q("form.choose")
+			emptyLabel: G("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
@@ -3590,43 +3672,43 @@ function ph({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function mh({ chat: e, title: t }) {
+function rg({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
-	return Z("header", { children: [
-		n && Z(tc, {
+	return X("header", { children: [
+		n && X(nc, {
 			name: n.nick ?? "",
 			highlighted: !0
 		}),
-		Z("div", {
+		X("div", {
 			class: "grow",
-			children: [Z("h1", {
+			children: [X("h1", {
 				id: "title",
 				class: "cut",
 				dir: "auto",
 				children: n?.nick || t
-			}), Z("p", {
+			}), X("p", {
 				id: "line",
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${q("line.here")}` : r && r !== "reconnecting" ? q(`line.${r}`) : ""
+				children: r === "connected" && n ? `${t}, ${G("line.here")}` : r && r !== "reconnecting" ? G(`line.${r}`) : ""
 			})]
 		}),
-		e.model.value && Z(hh, {
+		e.model.value && X(ig, {
 			chat: e,
 			title: t
 		}),
-		_o && Z($, {
+		es && X(Q, {
 			bare: !0,
-			iconLabel: q("menu.close"),
-			icon: ns,
-			onClick: () => mp("close")
+			iconLabel: G("menu.close"),
+			icon: rs,
+			onClick: () => $("close")
 		})
 	] });
 }
-function hh({ chat: e, title: t }) {
-	let n = U(!1), r = F(null), i = e.model.value;
-	P(() => {
+function ig({ chat: e, title: t }) {
+	let n = H(!1), r = P(null), i = e.model.value;
+	N(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -3637,171 +3719,171 @@ function hh({ chat: e, title: t }) {
 	let a = (e) => () => {
 		n.value = !1, e();
 	};
-	return Z("div", {
+	return X("div", {
 		class: "menu",
 		ref: r,
 		onKeyDown: (e) => {
 			e.key === "Escape" && n.value && (e.stopPropagation(), n.value = !1, r.current?.querySelector("button")?.focus());
 		},
-		children: [Z($, {
+		children: [X(Q, {
 			bare: !0,
-			iconLabel: q("menu.open"),
-			icon: rs,
+			iconLabel: G("menu.open"),
+			icon: is,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
 			}
-		}), Z("div", {
+		}), X("div", {
 			class: "items",
 			hidden: !n.value,
 			children: [
-				Z($, {
+				X(Q, {
 					bare: !0,
-					icon: ds,
-					onClick: a(() => i && nh(i, t)),
-					children: q("menu.save")
+					icon: fs,
+					onClick: a(() => i && lh(i, t)),
+					children: G("menu.save")
 				}),
-				Z($, {
+				X(Q, {
 					bare: !0,
-					icon: _s,
-					"aria-pressed": _p.value,
+					icon: ec,
+					"aria-pressed": im.value,
 					onClick: () => {
-						_p.value = !_p.value;
+						im.value = !im.value;
 					},
-					children: [q("menu.sound"), _p.value ? Z(is, {}) : null]
+					children: [G("menu.sound"), im.value ? X(as, {}) : null]
 				}),
-				e.ended.value ? Z($, {
+				e.ended.value ? X(Q, {
 					bare: !0,
-					icon: ps,
+					icon: ms,
 					onClick: a(() => e.again()),
-					children: q("menu.new")
-				}) : Z($, {
+					children: G("menu.new")
+				}) : X(Q, {
 					bare: !0,
 					id: "end",
-					icon: fs,
+					icon: ps,
 					onClick: a(() => e.end()),
-					children: q("menu.end")
+					children: G("menu.end")
 				})
 			]
 		})]
 	});
 }
-function gh({ name: e, text: t, onClose: n }) {
-	return Z("div", {
+function ag({ name: e, text: t, onClose: n }) {
+	return X("div", {
 		class: "peek",
 		children: [
-			Z(tc, {
+			X(nc, {
 				name: e,
 				highlighted: !0
 			}),
-			Z("button", {
+			X("button", {
 				type: "button",
 				class: "said",
-				"aria-label": q("peek.open"),
-				onClick: () => mp("open"),
-				children: [Z("b", {
+				"aria-label": G("peek.open"),
+				onClick: () => $("open"),
+				children: [X("b", {
 					dir: "auto",
 					children: e
-				}), Z("span", {
+				}), X("span", {
 					dir: "auto",
-					children: ru(t)
+					children: iu(t)
 				})]
 			}),
-			Z($, {
+			X(Q, {
 				bare: !0,
-				iconLabel: q("menu.close"),
-				icon: fs,
+				iconLabel: G("menu.close"),
+				icon: ps,
 				onClick: n
 			})
 		]
 	});
 }
-function _h({ service: e }) {
+function og({ service: e }) {
 	var t;
 	let n = e?.open === !1;
-	return Z("div", {
+	return X("div", {
 		class: "hello",
 		children: [
-			Z("h2", { children: n ? (t = e.opens_at) ? ui(Date.now(), t) === 0 ? q("form.opensToday", { time: J(t) }) : q("form.opens", {
-				day: di(t),
-				time: J(t)
-			}) : q("form.closed") : q("form.hello") }),
-			e?.greeting && !n && Z("p", {
+			X("h2", { children: n ? (t = e.opens_at) ? fi(Date.now(), t) === 0 ? G("form.opensToday", { time: K(t) }) : G("form.opens", {
+				day: pi(t),
+				time: K(t)
+			}) : G("form.closed") : G("form.hello") }),
+			e?.greeting && !n && X("p", {
 				dir: "auto",
 				children: e.greeting
 			}),
-			Z("svg", {
+			X("svg", {
 				class: "wave",
 				viewBox: "0 0 400 26",
 				preserveAspectRatio: "none",
 				"aria-hidden": "true",
-				children: Z("path", { d: "M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" })
+				children: X("path", { d: "M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" })
 			})
 		]
 	});
 }
 // src/chat/main.tsx
-var eg = document.documentElement;
-eg.classList.toggle("framed", _o), ["light", "dark"].includes(X.theme) && eg.classList.add(X.theme);
-function tg() {
-	let e = X.theme ? X.theme === "dark" : ng.matches;
-	for (let [t, n] of Object.entries(fo(X.accent, e) ?? {})) eg.style.setProperty(t, n);
+var sg = document.documentElement;
+sg.classList.toggle("framed", es), ["light", "dark"].includes(Y.theme) && sg.classList.add(Y.theme);
+function cg() {
+	let e = Y.theme ? Y.theme === "dark" : lg.matches;
+	for (let [t, n] of Object.entries(po(Y.accent, e) ?? {})) sg.style.setProperty(t, n);
 }
-var ng = matchMedia("(prefers-color-scheme: dark)");
-ng.addEventListener("change", tg), tg();
-var rg = document.getElementById("page"), ig = new dm(), ag = z(null), og = async function(e, t) {
-	let n = fr(e, t);
+var lg = matchMedia("(prefers-color-scheme: dark)");
+lg.addEventListener("change", cg), cg();
+var ug = document.getElementById("page"), dg = R(null), fg = new eh(dg), pg = async function(e, t) {
+	let n = mr(e, t);
 	try {
-		await Promise.all(ur.map((e) => e(n)));
+		await Promise.all(dr.map((e) => e(n)));
 	} catch {
-		await Promise.all(ur.map((e) => e("en")));
+		await Promise.all(dr.map((e) => e("en")));
 	}
-	W.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = W.value, document.documentElement.dir = lr.includes(n) ? "rtl" : "ltr";
-}([X.language, ...navigator.languages].filter(Boolean), ni), sg = async function(e) {
-	let t = { language: X.language || navigator.language };
+	U.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = U.value, document.documentElement.dir = ur.includes(n) ? "rtl" : "ltr";
+}([Y.language, ...navigator.languages].filter(Boolean), ii), mg = async function(e) {
+	let t = { language: Y.language || navigator.language };
 	try {
-		return await sa(() => oa("GET /v1/services/{service}", {
+		return await ca(() => J("GET /v1/services/{service}", {
 			path: { service: e },
 			query: t
 		}));
 	} catch (e) {
-		if (e instanceof ra) return null;
+		if (e instanceof aa) return null;
 		throw e;
 	}
-}(X.service).then((e) => {
-	ag.value = e;
+}(Y.service).then((e) => {
+	dg.value = e, e?.track_page && $("track");
 });
-eg.classList.add("early"), Promise.race([Promise.all([og, sg]), gi(500)]).then(() => eg.classList.remove("early")), rg && function(t, n) {
+sg.classList.add("early"), Promise.race([Promise.all([pg, mg]), ea(500)]).then(() => sg.classList.remove("early")), ug && function(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], k(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), oe(a, n.__k, o), n.__k.props.children = null;
-}(Z(
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
+}(X(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = X.title || _m(X.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = Y.title || oh(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = dp.value ? null : e.peek.value;
-		return P(() => mp("unread", { count: i }), [i]), P(() => {
-			document.documentElement.classList.toggle("peeks", !!a), mp("peek", { on: !!a });
-		}, [!!a]), a ? Z(gh, {
+		let a = gp.value ? null : e.peek.value;
+		return N(() => $("unread", { count: i }), [i]), N(() => {
+			document.documentElement.classList.toggle("peeks", !!a), $("peek", { on: !!a });
+		}, [!!a]), a ? X(ag, {
 			...a,
 			onClose: () => e.peek.value = null
-		}) : Z("main", {
+		}) : X("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && mp("close");
+				e.key === "Escape" && $("close");
 			},
 			children: [
-				Z(mh, {
+				X(rg, {
 					chat: e,
 					title: n
 				}),
-				r && Z(_h, { service: t }),
-				Z(fh, {
+				r && X(og, { service: t }),
+				X(tg, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Z(rh, {
+				X(uh, {
 					chat: e,
 					title: n
 				})
@@ -3809,11 +3891,11 @@ eg.classList.add("early"), Promise.race([Promise.all([og, sg]), gi(500)]).then((
 		});
 	},
 	{
-		chat: ig,
-		service: ag
+		chat: fg,
+		service: dg
 	}
-), rg), mp("ready");
-var cg = () => {
+), ug), $("ready");
+var hg = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", cg), cg(), V(() => mp("talking", { on: !!ig.model.value && !ig.ended.value }));
+window.addEventListener("focus", hg), hg(), B(() => $("talking", { on: !!fg.model.value && !fg.ended.value }));

@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Terminado",
 	"line.here": "en línea",
 	"wait.place": "Es el número {count} de la cola",
+	"wait.estimate": "Espera estimada: unos {count} min",
 	"wait.moment": "Un momento, por favor",
 	"wait.more": "Guardamos su lugar, aunque cierre esta página. Siga escribiendo si quiere: quien responda lo leerá todo.",
 	"idle.left": {

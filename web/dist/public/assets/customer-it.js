@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Terminata",
 	"line.here": "ora in linea",
 	"wait.place": "È il numero {count} in coda",
+	"wait.estimate": "Attesa stimata: circa {count} min",
 	"wait.moment": "Un momento, per favore",
 	"wait.more": "Le teniamo il posto, anche se chiude questa pagina. Scriva pure ancora: chi risponde leggerà tutto.",
 	"idle.left": {

@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Zakończono",
 	"line.here": "jest teraz online",
 	"wait.place": "Twoje miejsce w kolejce: {count}",
+	"wait.estimate": "Szacowany czas oczekiwania: około {count} min",
 	"wait.moment": "Chwileczkę",
 	"wait.more": "Trzymamy Twoje miejsce, nawet jeśli zamkniesz tę stronę. Możesz pisać dalej: osoba, która odpowie, przeczyta wszystko.",
 	"idle.left": {

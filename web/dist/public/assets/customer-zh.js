@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "已结束",
 	"line.here": "在线",
 	"wait.place": "您排在第 {count} 位",
+	"wait.estimate": "预计等待约 {count} 分钟",
 	"wait.moment": "请稍候",
 	"wait.more": "即使关闭此页面，我们也会保留您的位置。您可以继续输入，接待人员会全部看到。",
 	"idle.left": { other: "您还在吗？如果您不输入，聊天将在 {count} 秒后关闭。" },

@@ -1,6 +1,6 @@
-import { An as e, At as t, B as n, It as r, Nt as i, On as a, Zt as o, bn as s, en as c, n as l, pn as u, v as d, yn as f } from "./shared.js";
+import { Dn as e, G as t, In as n, On as r, Rn as i, Rt as a, Vt as o, Wt as s, an as c, cn as l, n as u, v as d, xn as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = s({
+var p = r({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -132,8 +132,58 @@ var p = s({
 	"need.supervisor": "This page requires the supervisor role.",
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
 	"wall.title": "Wallboard",
-	"wall.everything": "All units"
-}, { de: () => f(() => import("./watch-de.js"), [], import.meta.url) });
+	"wall.everything": "All units",
+	"queues.estimate": "Est. wait",
+	"people.overdue": "Reply overdue",
+	"act.routing": "Why?",
+	"act.routingLong": "Routing details",
+	"overdue.count": {
+		one: "{count} conversation has missed its reply deadline.",
+		other: "{count} conversations have missed their reply deadline."
+	},
+	"overdue.show": "Show",
+	"agents.actions": "Actions for {name}",
+	"agents.ready": "Set available",
+	"agents.not_ready": "Set unavailable",
+	"agents.noAnswer": "Missed offers",
+	"done.ready": "{name} is now available.",
+	"done.not_ready": "{name} is now unavailable.",
+	"routing.title": "Routing of {name}",
+	"routing.whyWaiting": "Why still waiting",
+	"routing.whyAgent": "Why this agent",
+	"routing.none": "This conversation is not waiting, and has not been offered to an agent.",
+	"routing.position": "Position {position} in {queue}.",
+	"routing.estimate": "Estimated wait: {time}.",
+	"routing.prefers": "Reserved for {name} for another {time}.",
+	"routing.targets": "Open to {targets}.",
+	"routing.next": "Expands to {target} in {time}.",
+	"routing.eligible": "Eligible agents: {eligible} of {signedIn} signed in",
+	"routing.nobody": "No agent of these queues is signed in.",
+	"routing.chosen": {
+		one: "The only eligible agent, idle for {idle}.",
+		other: "Best match of {count} eligible agents, idle for {idle}."
+	},
+	"routing.skills": "Skills: {skills}.",
+	"routing.tier": "Tier {tier} ({queue}), with {ahead} ahead in the queue.",
+	"routing.runnerUp": "Runner-up: {name}.",
+	"routing.preferred": "The customer's preferred agent.",
+	"routing.unknown": "No reasons were stored for this offer.",
+	"routing.skipped": "Skipped {name}: {cause}",
+	"cause.other_unit": "In another unit",
+	"cause.participant": "Already in the conversation",
+	"cause.skills": "Lacks the required skills",
+	"cause.not_ready": "Unavailable",
+	"cause.at_capacity": "At capacity",
+	"cause.paused": "In a cooldown or pause",
+	"cause.not_preferred": "Not the preferred agent",
+	"cause.declined": "Declined or missed it",
+	"cause.lower_levels": "Lower skill levels",
+	"outcome.open": "Offered",
+	"outcome.accepted": "Accepted",
+	"outcome.declined": "Declined",
+	"outcome.timed_out": "Missed",
+	"outcome.withdrawn": "Withdrawn"
+}, { de: () => e(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -150,17 +200,17 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = n(s).split(/\s+/).filter(Boolean);
+function g(e, { state: n = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = t(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!i || e.queue === i) && (!a || e.service === a) && (!o || e.agent === o), p = n([
+		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !n || e.state === n || n === "late" && s || n === "overdue" && !!e.overdue, p = (!i || e.queue === i) && (!a || e.service === a) && (!o || e.agent === o), m = t([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
 			e.agent && u(e.agent)
 		].filter(Boolean).join(" "));
-		return s && f && (!r || l(e.service) === r) && d.every((e) => p.includes(e));
+		return f && p && (!r || l(e.service) === r) && d.every((e) => m.includes(e));
 	});
 }
 function _(e) {
@@ -171,31 +221,33 @@ function _(e) {
 		["away", []]
 	]);
 	for (let n of e) {
-		let e = v(n);
+		let e = y(n);
 		e && t.get(e)?.push(n);
 	}
 	for (let e of t.values()) e.sort((e, t) => e.nick.localeCompare(t.nick));
 	return t;
 }
-function v({ state: e, busy: t, capacity: n }) {
-	return e === "signed_out" || e === "unknown" ? t > 0 ? "look" : null : e === "not_ready" ? "away" : t < n ? "room" : "full";
+var v = ({ load: e, busy: t }) => e ?? t;
+function y(e) {
+	let { state: t, busy: n, capacity: r } = e;
+	return t === "signed_out" || t === "unknown" ? n > 0 ? "look" : null : t === "not_ready" ? "away" : v(e) < r ? "room" : "full";
 }
 // src/watch/board/limit.ts
-var y = [
+var b = [
 	30,
 	60,
 	120,
 	300,
 	600,
 	1800
-], b = new o("localStorage", "holdfast.watch."), x = e(b.get("limit") ?? 120), S = a(() => {
-	let e = Number(l.value.limit);
-	return e > 0 ? e : x.value;
+], x = new c("localStorage", "holdfast.watch."), S = i(x.get("limit") ?? 120), C = n(() => {
+	let e = Number(u.value.limit);
+	return e > 0 ? e : S.value;
 });
-function C(e) {
-	x.value = e, b.set("limit", e);
-}
 function w(e) {
+	S.value = e, x.set("limit", e);
+}
+function T(e) {
 	if (!e) return {
 		seconds: 0,
 		part: 0,
@@ -204,15 +256,15 @@ function w(e) {
 	let t = Math.max(0, Math.floor((d.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
-		part: Math.min(1, t / S.value),
+		part: Math.min(1, t / C.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(t, S.value)
+		}(t, C.value)
 	};
 }
-var T = 6e4;
-function E(e, t, n) {
-	let r = Math.floor(n / T), i = {};
+var E = 6e4;
+function D(e, t, n) {
+	let r = Math.floor(n / E), i = {};
 	for (let { queue: n, waiting: a } of t) {
 		let t = Object.entries(e[n] ?? {}).filter(([e]) => Number(e) > r - 60);
 		i[n] = {
@@ -222,76 +274,76 @@ function E(e, t, n) {
 	}
 	return i;
 }
-function D(e, t, n) {
-	let r = Math.floor(n / T) - 60 + 1;
+function O(e, t, n) {
+	let r = Math.floor(n / E) - 60 + 1;
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
-var O = class {
-	constructor(t) {
-		c(this, "trend", e({})), c(this, "store", void 0), this.store = t, this.trend.value = t.get("trend") ?? {};
+var k = class {
+	constructor(e) {
+		l(this, "trend", i({})), l(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
-		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
+		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: e, trend: n }) {
-	let { queues: i, agents: a, open: o, more: s } = e, c = i.reduce((e, t) => e + t.waiting, 0), l = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = w(l?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = i.map(({ queue: e }) => D(n, e, d.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return t("dl", {
+function A({ board: e, trend: t }) {
+	let { queues: n, agents: r, open: i, more: o } = e, c = n.reduce((e, t) => e + t.waiting, 0), l = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], u = T(l?.longest_since), m = r.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = n.map(({ queue: e }) => O(t, e, d.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return a("dl", {
 		class: "card tiles",
 		children: [
-			t(A, {
+			a(j, {
 				name: p("tile.line"),
 				value: String(c),
-				more: v === void 0 ? "" : p("tile.hourAgo", { count: v })
+				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
 			}),
-			t(A, {
+			a(j, {
 				name: p("tile.longest"),
-				value: l ? u(f.seconds) : "–",
+				value: l ? f(u.seconds) : "–",
 				more: l ? p("tile.where", {
-					queue: r(l.queue),
-					time: u(S.value)
+					queue: s(l.queue),
+					time: f(C.value)
 				}) : p("tile.nobody"),
-				heat: f.heat
+				heat: u.heat
 			}),
-			t(A, {
+			a(j, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
 				heat: c > 0 && h.length === 0 ? "hot" : ""
 			}),
-			t(A, {
+			a(j, {
 				name: p("tile.open"),
-				value: String(o.length + s.open),
+				value: String(i.length + o.open),
 				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
-function A({ name: e, value: n, more: r, heat: i = "" }) {
-	return t("div", {
-		class: `tile ${i}`,
+function j({ name: e, value: t, more: n, heat: r = "" }) {
+	return a("div", {
+		class: `tile ${r}`,
 		children: [
-			t("dt", { children: e }),
-			t("dd", {
+			a("dt", { children: e }),
+			a("dd", {
 				class: "figure",
-				children: n
+				children: t
 			}),
-			t("dd", { children: r })
+			a("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function j(e, t) {
-	let n = i.value;
+function M(e, t) {
+	let n = o.value;
 	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => i.has(e);
 	return {
 		...e,
 		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => o.has(e)),
+		agents: e.agents.filter(({ agent: e }) => a.has(e)),
 		waiting: e.waiting.filter(s),
 		open: e.open.filter(s)
 	};
 }
-export { y as a, w as c, h as d, m as f, D as i, g as l, k as n, S as o, p, O as r, C as s, j as t, _ as u };
+export { b as a, T as c, v as d, h as f, O as i, g as l, p as m, A as n, C as o, m as p, k as r, w as s, M as t, _ as u };

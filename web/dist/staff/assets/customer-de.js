@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Beendet",
 	"line.here": "gerade da",
 	"wait.place": "Sie sind Nummer {count} in der Schlange",
+	"wait.estimate": "Geschätzte Wartezeit: etwa {count} Min.",
 	"wait.moment": "Einen Moment bitte",
 	"wait.more": "Ihr Platz bleibt Ihnen, auch wenn Sie diese Seite schließen. Schreiben Sie gern weiter: Wer antwortet, liest alles.",
 	"idle.left": {

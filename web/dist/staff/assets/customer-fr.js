@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Terminé",
 	"line.here": "en ligne",
 	"wait.place": "Vous êtes numéro {count} dans la file",
+	"wait.estimate": "Attente estimée : environ {count} min",
 	"wait.moment": "Un instant, s’il vous plaît",
 	"wait.more": "Nous gardons votre place, même si vous fermez cette page. Vous pouvez continuer à écrire : la personne qui répondra lira tout.",
 	"idle.left": {

@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "終了",
 	"line.here": "対応中",
 	"wait.place": "順番待ち：{count}番目",
+	"wait.estimate": "待ち時間の目安：約{count}分",
 	"wait.moment": "少々お待ちください",
 	"wait.more": "このページを閉じても順番は保たれます。続けてご入力いただけます。担当者がすべて読みます。",
 	"idle.left": { other: "まだいらっしゃいますか？ 入力がない場合、このチャットは{count}秒後に終了します。" },

@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Beëindigd",
 	"line.here": "nu aanwezig",
 	"wait.place": "U bent nummer {count} in de rij",
+	"wait.estimate": "Geschatte wachttijd: ongeveer {count} min.",
 	"wait.moment": "Een moment alstublieft",
 	"wait.more": "We houden uw plaats vrij, ook als u deze pagina sluit. Schrijf gerust verder: wie antwoordt, leest alles.",
 	"idle.left": {

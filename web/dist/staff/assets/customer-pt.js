@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Terminado",
 	"line.here": "on-line agora",
 	"wait.place": "Você é o número {count} da fila",
+	"wait.estimate": "Espera estimada: cerca de {count} min",
 	"wait.moment": "Um momento, por favor",
 	"wait.more": "Guardamos seu lugar, mesmo se você fechar esta página. Escreva mais se quiser: quem responder lerá tudo.",
 	"idle.left": {

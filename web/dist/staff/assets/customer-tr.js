@@ -55,6 +55,7 @@ var e = {
 	"line.ended": "Sona erdi",
 	"line.here": "şu anda burada",
 	"wait.place": "Sırada {count} numarasınız",
+	"wait.estimate": "Tahmini bekleme süresi: yaklaşık {count} dk",
 	"wait.moment": "Bir dakika lütfen",
 	"wait.more": "Bu sayfayı kapatsanız da yerinizi koruruz. İsterseniz yazmaya devam edin: yanıtlayan kişi hepsini okur.",
 	"idle.left": {

@@ -127,6 +127,7 @@ var e = {
 	"finish.note": "Notiz für den nächsten Kollegen",
 	"finish.go": "Abschließen",
 	"finish.unknown": "Kein Ergebnis heißt {name}. Es gibt: {names}.",
+	"embedded.notYours": "Diese Unterhaltung erscheint hier, sobald sie Ihnen angeboten oder zugewiesen wird.",
 	"empty.title": "Kein Gespräch ist offen",
 	"empty.nobody": "Niemand wartet",
 	"empty.offer": "Nehmen Sie mit {key} an, oder mit dem Knopf daneben.",

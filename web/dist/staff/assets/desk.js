@@ -1,1130 +1,7 @@
-import { A as e, An as t, At as n, B as r, Bt as i, C as a, Cn as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, Ft as g, G as _, H as v, Ht as y, I as b, In as x, It as S, J as ee, Jt as C, K as w, Kt as te, L as ne, Ln as re, Lt as T, M as ie, Mn as ae, Mt as oe, N as se, Nn as E, Nt as D, O as ce, On as O, Ot as le, P as ue, Pn as de, Pt as k, Q as fe, Qt as pe, R as me, Rt as he, S as ge, St as _e, T as et, Tn as tt, Tt as nt, U as rt, Ut as it, V as at, Vt as ot, W as st, Wt as A, X as ct, Y as lt, Yt as ut, Z as dt, Zt as ft, _n as pt, _t as mt, a as ht, an as gt, at as _t, b as en, bn as tn, bt as nn, c as rn, cn as j, ct as an, dn as M, dt as on, en as N, et as sn, f as cn, fn as ln, ft as un, g as dn, gn as fn, gt as pn, h as mn, hn, ht as gn, i as _n, in as P, it as er, j as tr, jn as F, jt as I, k as nr, kn as L, kt as rr, l as ir, ln as ar, mn as or, mt as sr, nn as cr, nt as lr, o as ur, p as dr, pn as R, pt as fr, q as pr, qt as z, r as mr, s as hr, sn as gr, st as _r, tn as ei, tt as B, u as ti, un as ni, ut as ri, v as V, vn as ii, vt as ai, w as oi, wn as H, wt as si, x as ci, xn as U, xt as li, y as ui, yn as di, yt as fi, z as pi, zt as W } from "./shared.js";
-// src/staff/parts/FormDialog.tsx
-function mi({ title: e, action: t, disabled: r, error: i, onSubmit: a, onClose: o, children: s }) {
-	return n(rt, {
-		label: e,
-		class: "form-dialog",
-		onClose: o,
-		children: n("form", {
-			onSubmit: (e) => {
-				e.preventDefault(), r || a?.(new FormData(e.currentTarget));
-			},
-			children: [
-				n("h2", { children: e }),
-				s,
-				n(hi, { text: i }),
-				n("div", {
-					class: "row actions",
-					children: [n(_, {
-						onClick: o,
-						children: j(t ? "form.cancel" : "form.close")
-					}), t && n(_, {
-						type: "submit",
-						primary: !0,
-						disabled: r,
-						children: t
-					})]
-				})
-			]
-		})
-	});
-}
-var hi = ({ text: e }) => e ? n("p", {
-	class: "error-line",
-	role: "alert",
-	children: e
-}) : null;
-function gi({ onSelect: e, detail: t, status: r, children: i, ...a }) {
-	return n("label", {
-		class: "option",
-		children: [
-			n("input", {
-				type: "radio",
-				...a,
-				onChange: e
-			}),
-			n("span", {
-				class: "grow",
-				children: [n("span", {
-					class: "cut",
-					dir: "auto",
-					children: i
-				}), t && n("span", {
-					class: "small-text soft",
-					children: t
-				})]
-			}),
-			r && n("span", {
-				class: "small-text soft",
-				children: r
-			})
-		]
-	});
-}
-// src/staff/parts/Tags.tsx
-var _i = 12;
-function ea({ label: e, addLabel: t, tags: r, available: i, onChange: a, id: o }) {
-	let s = H(""), c = i.filter((e) => !r.includes(e)).map((e) => ({
-		value: e,
-		label: ot(e)
-	})), l = a && c.length > 0;
-	if (r.length === 0 && !l) return null;
-	let u = me(c, s.value).slice(0, _i), d = (e, t) => {
-		e && (t.closest("[popover]")?.hidePopover(), s.value = "", a?.({ add: [e] }));
-	};
-	return n("div", {
-		class: "tags",
-		role: "group",
-		"aria-label": e,
-		children: [r.map((e) => n("span", {
-			class: "chip",
-			children: [ot(e), a && n("button", {
-				type: "button",
-				"aria-label": j("tags.remove", { tag: ot(e) }),
-				onClick: () => a({ remove: [e] }),
-				children: n(B, { size: "small" })
-			})]
-		}, e)), l && n(at, {
-			...o ? { id: o } : {},
-			label: t,
-			icon: li,
-			worded: !0,
-			children: [
-				n("input", {
-					class: "field",
-					"aria-label": j("tags.find"),
-					placeholder: j("tags.find"),
-					value: s.value,
-					onInput: ({ currentTarget: e }) => s.value = e.value,
-					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), d(me(c, e.currentTarget.value)[0]?.value, e.currentTarget));
-					}
-				}),
-				u.map(({ value: e, label: t }) => n(_, {
-					bare: !0,
-					small: !0,
-					onClick: ({ currentTarget: t }) => d(e, t),
-					children: t
-				}, e)),
-				u.length === 0 && n("p", {
-					class: "soft",
-					children: j("choose.none")
-				})
-			]
-		})]
-	});
-}
-// src/staff/requests.ts
-var ta = (e, t = b) => e instanceof pe ? t(e.details) : String(e), na = class {
-	constructor(e) {
-		N(this, "data", t(null)), N(this, "problem", t(null)), N(this, "read", void 0), N(this, "generation", 0), this.read = e;
-	}
-	async load() {
-		this.generation += 1;
-		let { generation: e } = this;
-		for (let t = 0; e === this.generation; t += 1) try {
-			let t = await this.read();
-			if (e !== this.generation) return;
-			this.data.value = t, this.problem.value = null;
-			return;
-		} catch (n) {
-			if (!(n instanceof pe)) throw n;
-			if (!n.retryable) {
-				e === this.generation && (this.problem.value = n);
-				return;
-			}
-			await gt(Math.max(n.retryAfterMs, cr(t)));
-		}
-	}
-	cancel() {
-		this.generation += 1;
-	}
-};
-function ra(e, t, n = null) {
-	let r = F(() => new na(e), [t]);
-	return h(() => (r.load(), () => r.cancel()), [r, n]), r;
-}
-function G(e = b) {
-	let t = H(!1), n = H("");
-	return {
-		busy: t,
-		error: n,
-		run: async (r) => {
-			if (t.peek()) return !1;
-			t.value = !0, n.value = "";
-			try {
-				return await r(), !0;
-			} catch (t) {
-				return n.value = ta(t, e), !1;
-			} finally {
-				t.value = !1;
-			}
-		}
-	};
-}
-// src/contacts/i18n.ts
-var K = tn({
-	unnamed: "Unnamed contact",
-	verified: "Verified",
-	unverified: "Unverified",
-	menu: "Contact actions",
-	save: "Save",
-	showMore: "Show more",
-	summaryOnly: "You can see a contact's history and notes while you handle one of their conversations.",
-	"field.identity": "Login",
-	"field.channel": "Address",
-	"field.customer": "Customer no.",
-	"field.email": "Email",
-	"field.phone": "Phone",
-	"field.name": "Name",
-	"field.page": "Page",
-	"field.language": "Language",
-	"tags.title": "Contact tags",
-	"tags.add": "Tag contact",
-	"links.unverified": "The customer is unverified. Confirm their identity before you share account data.",
-	"history.title": "Contact history",
-	"history.open": "Open:",
-	"notes.title": "Contact notes",
-	"notes.add": "Add",
-	"notes.addLong": "Add contact note",
-	"notes.text": "Note about this contact",
-	"notes.delete": "Delete note",
-	"notes.confirm": "Delete permanently",
-	"edit.title": "Edit contact",
-	"edit.attributes": "Attributes",
-	"edit.attributeKey": "Attribute name",
-	"edit.attributeValue": "Attribute value",
-	"edit.attributeAdd": "Add attribute",
-	"edit.identifiers": "Identifiers",
-	"edit.identifierKey": "Identifier type",
-	"edit.identifierValue": "Identifier value",
-	"edit.identifierAdd": "Add identifier",
-	"edit.remove": "Remove {name}",
-	"find.label": "Name, email, phone or customer number",
-	"find.results": "Contacts",
-	"find.count": {
-		one: "{count} contact found",
-		other: "{count} contacts found"
-	},
-	"find.none": "No other contact matches. Enter a whole word, address or number.",
-	"link.title": "Link to another contact",
-	"link.hint": "Only this conversation moves. Linking marks the customer as verified, so confirm their identity first.",
-	"link.go": "Link",
-	"link.named": "Link the conversation with {name}",
-	"duplicates.title": "Possible duplicates",
-	"members.title": "Merged contacts",
-	"members.split": "Split",
-	"merge.find": "Merge with another contact",
-	"merge.next": "Continue",
-	"merge.title": "Merge contacts",
-	"merge.hint": "Identifiers, notes and history are combined. You can undo this with Split.",
-	"merge.survivor": "Contact to keep",
-	"merge.current": "This contact",
-	"merge.value": "{name}: value to keep",
-	"merge.go": "Merge"
-}, { de: () => di(() => import("./contacts-de.js"), [], import.meta.url) }), ia = [
-	"identity",
-	"channel",
-	"customer",
-	"email",
-	"phone",
-	"name",
-	"page",
-	"language"
-];
-function q(e) {
-	let t = e.replace(/^(customer|staff|system)\./, ""), n = ia.find((e) => e === t);
-	if (n) return K(`field.${n}`);
-	let r = t.replace(/[._-]+/g, " ").trim();
-	return r.charAt(0).toLocaleUpperCase() + r.slice(1);
-}
-var J = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? K("unnamed"), aa = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => U(e)).join(", "), oa = (e, t = {}) => ({
-	...e.conversation_attributes,
-	...t,
-	...e.attributes
-});
-function sa(e, t, n) {
-	let r = e === "mail" ? "email" : e, i = t.replace("(0)", "").replace(/\D/g, "").replace(/^0+/, ""), a = t.trim().normalize("NFKC").toLowerCase();
-	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
-}
-var ca = ({ record: e }) => e !== void 0 && e.ended === null;
-function la(e, t = "") {
-	let n = e.filter(({ record: e }) => e?.session !== t);
-	return [...n.filter(ca), ...n.filter((e) => !ca(e))];
-}
-// src/contacts/dialogs/EditDialog.tsx
-var ua = [
-	"email",
-	"phone",
-	"customer"
-], da = ({ key: e, value: t }) => ({
-	kind: e,
-	value: t.trim()
-}), fa = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(da);
-function pa({ attributes: e, conversation_attributes: t, identifiers: n }) {
-	let r = new Map(Object.entries(t).filter(([e, t]) => !sa(e, t, n))), i = new Map(Object.entries(e));
-	return [...new Set([
-		"name",
-		...i.keys(),
-		...r.keys()
-	])].map((e) => ({
-		key: e,
-		value: i.get(e) ?? "",
-		isStored: !0,
-		inherited: r.get(e)
-	}));
-}
-function ma({ contact: e, profile: t, onClose: r }) {
-	let { current: i } = E(t), a = i.identifiers.filter(({ kind: e }) => ua.some((t) => t === e)).map(({ kind: e, value: t }) => ({
-		key: e,
-		value: t,
-		isStored: !0
-	})), o = H(a), s = H(pa(i)), { busy: c, error: l, run: u } = G(), d = async () => {
-		let t = {
-			...function(e, t) {
-				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
-				return {
-					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
-					remove: Object.keys(e).filter((e) => !n.has(e))
-				};
-			}(i.attributes, s.value),
-			add_identifiers: fa(o.value, a),
-			remove_identifiers: fa(a, o.value)
-		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && r();
-	};
-	return n(mi, {
-		title: K("edit.title"),
-		action: K("save"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: () => void d(),
-		onClose: r,
-		children: [n(ha, {
-			kind: "attribute",
-			rows: s.value,
-			onChange: (e) => s.value = e
-		}), n(ha, {
-			kind: "identifier",
-			rows: o.value,
-			onChange: (e) => o.value = e
-		})]
-	});
-}
-function ha({ kind: e, rows: t, onChange: r }) {
-	let i = E(null), a = (e, n) => r(t.map((t, r) => r === e ? {
-		...t,
-		...n
-	} : t));
-	return n("fieldset", {
-		ref: i,
-		class: "options",
-		children: [
-			n("legend", { children: K(`edit.${e}s`) }),
-			t.map((i, o) => n("div", {
-				class: "contact-row",
-				children: [
-					n(ga, {
-						kind: e,
-						row: i,
-						onChange: (e) => a(o, { key: e })
-					}),
-					n("input", {
-						class: "field",
-						dir: "auto",
-						"aria-label": i.isStored ? q(i.key) : K(`edit.${e}Value`),
-						value: i.value,
-						placeholder: i.inherited,
-						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
-					}),
-					n(_, {
-						bare: !0,
-						small: !0,
-						icon: B,
-						iconLabel: K("edit.remove", { name: i.value || q(i.key) }),
-						onClick: () => r(t.filter((e) => e !== i))
-					})
-				]
-			}, o)),
-			n(_, {
-				bare: !0,
-				small: !0,
-				icon: pn,
-				onClick: () => {
-					r([...t, {
-						key: e === "identifier" ? ua[0] : "",
-						value: ""
-					}]), setTimeout(() => i.current?.querySelector(".contact-row:last-of-type .field")?.focus());
-				},
-				children: K(`edit.${e}Add`)
-			})
-		]
-	});
-}
-function ga({ kind: e, row: t, onChange: r }) {
-	if (t.isStored) return n("span", {
-		class: "cut soft",
-		children: q(t.key)
-	});
-	let i = {
-		class: "field",
-		"aria-label": K(`edit.${e}Key`),
-		value: t.key
-	};
-	return e === "attribute" ? n("input", {
-		...i,
-		required: t.value !== "",
-		onInput: ({ currentTarget: e }) => r(e.value)
-	}) : n("select", {
-		...i,
-		onChange: ({ currentTarget: e }) => r(e.value),
-		children: ua.map((e) => n("option", {
-			value: e,
-			children: q(e)
-		}, e))
-	});
-}
-// src/contacts/search.ts
-var _a = 250, eo = 2, to = {
-	contacts: [],
-	error: "",
-	isDone: !1
-};
-function no(e) {
-	let t = e.trim(), n = H({
-		q: "",
-		...to
-	});
-	return h(() => {
-		if (t.length < eo) return;
-		let e = !0, r = setTimeout(async () => {
-			let r = await A("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
-				contacts: e,
-				error: ""
-			}), (e) => ({
-				contacts: [],
-				error: ta(e)
-			}));
-			e && (n.value = {
-				q: t,
-				...r,
-				isDone: !0
-			});
-		}, _a);
-		return () => {
-			e = !1, clearTimeout(r);
-		};
-	}, [t]), n.value.q === t ? n.value : to;
-}
-// src/contacts/dialogs/FindDialog.tsx
-function ro({ title: e, hint: t, action: r, except: i, onSelect: a, onClose: o }) {
-	let s = H(""), c = H(""), { busy: l, error: u, run: d } = G(), f = no(s.value), p = f.contacts.filter(({ contact_id: e }) => e !== i), m = p.find(({ contact_id: e }) => e === c.value);
-	return n(mi, {
-		title: e,
-		action: r,
-		disabled: !m || l.value,
-		error: u.value || f.error,
-		onSubmit: () => m && void d(() => a(m)),
-		onClose: o,
-		children: [
-			t && n("p", {
-				class: "soft",
-				children: t
-			}),
-			n(w, {
-				label: K("find.label"),
-				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => s.value = e.value
-			}),
-			n("fieldset", {
-				class: "options",
-				hidden: p.length === 0,
-				children: [n("legend", {
-					class: "unseen",
-					children: K("find.results")
-				}), n("div", {
-					class: "scrolls",
-					children: p.map((e) => n(gi, {
-						name: "contact",
-						value: e.contact_id,
-						checked: e === m,
-						detail: aa(e),
-						onSelect: () => c.value = e.contact_id,
-						children: J(e)
-					}, e.contact_id))
-				})]
-			}),
-			n("p", {
-				class: "soft",
-				role: "status",
-				children: f.isDone && !f.error && K(p.length ? "find.count" : "find.none", { count: p.length })
-			})
-		]
-	});
-}
-// src/contacts/dialogs/MergeDialog.tsx
-function io({ contact: e, profile: t, other: r, onClose: i }) {
-	let a = H(!1), o = H(new Map()), { busy: s, error: c, run: l } = G(), [u, d] = a.value ? [r, t] : [t, r], f = function(e, t) {
-		return Object.entries(e).flatMap(([e, n]) => {
-			let r = Object.hasOwn(t, e) ? t[e] : void 0;
-			return r === void 0 || r === n ? [] : [{
-				key: e,
-				values: [n, r]
-			}];
-		});
-	}(t.attributes, r.attributes ?? {}).map(({ key: e, values: t }) => ({
-		key: e,
-		values: t,
-		kept: o.value.get(e) ?? t[+!!a.value]
-	})), p = async () => {
-		let t = Object.fromEntries(f.map(({ key: e, kept: t }) => [e, t]));
-		await l(() => e.merge(u.contact_id, d.contact_id, t)) && i();
-	};
-	return n(mi, {
-		title: K("merge.title"),
-		action: K("merge.go"),
-		disabled: s.value,
-		error: c.value,
-		onSubmit: () => void p(),
-		onClose: i,
-		children: [
-			n("p", {
-				class: "soft",
-				children: K("merge.hint")
-			}),
-			n("fieldset", {
-				class: "options",
-				children: [n("legend", { children: K("merge.survivor") }), [t, r].map((e) => n(gi, {
-					name: "survivor",
-					value: e.contact_id,
-					checked: e === u,
-					detail: aa(e),
-					status: e === t && K("merge.current"),
-					onSelect: () => a.value = e === r,
-					children: J(e)
-				}, e.contact_id))]
-			}),
-			f.map(({ key: e, values: t, kept: r }) => n("fieldset", {
-				class: "options",
-				children: [n("legend", { children: K("merge.value", { name: q(e) }) }), t.map((t) => n(gi, {
-					name: `value.${e}`,
-					value: t,
-					checked: t === r,
-					onSelect: () => o.value = new Map(o.value).set(e, t),
-					children: t
-				}, t))]
-			}, e))
-		]
-	});
-}
-// src/contacts/model.ts
-var ao = 25, oo = class {
-	constructor(e, t = "") {
-		N(this, "through", void 0), N(this, "profile", void 0), N(this, "history", void 0), N(this, "notes", void 0), N(this, "requestedId", void 0), this.requestedId = e, this.through = t;
-		let n = {
-			path: { contact: e },
-			query: { through: t }
-		};
-		this.profile = new na(() => A("GET /v1/contacts/{contact}", n)), this.history = new na(() => this.readHistory(e, "")), this.notes = new na(() => A("GET /v1/contacts/{contact}/notes", n));
-	}
-	get id() {
-		return this.profile.data.peek()?.contact_id ?? this.requestedId;
-	}
-	async load() {
-		await Promise.all([
-			this.profile.load(),
-			this.history.load(),
-			this.notes.load()
-		]);
-	}
-	cancel() {
-		for (let e of [
-			this.profile,
-			this.history,
-			this.notes
-		]) e.cancel();
-	}
-	async loadOlder() {
-		let e = this.history.data.peek();
-		if (!e?.cursor) return;
-		let t = await this.readHistory(this.id, e.cursor);
-		this.history.data.peek() === e && (this.history.data.value = {
-			...t,
-			entries: [...e.entries, ...t.entries]
-		});
-	}
-	async edit(e) {
-		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
-		try {
-			await C("PATCH /v1/contacts/{contact}", {
-				...this.target(),
-				header: t,
-				body: {
-					id: P(),
-					...e
-				}
-			});
-		} finally {
-			await this.profile.load();
-		}
-	}
-	async changeTags({ add: e = [], remove: t = [] }) {
-		let n = () => this.edit({
-			add_tags: e,
-			remove_tags: t
-		});
-		await n().catch((e) => e instanceof pe && e.status === 412 ? n() : Promise.reject(e));
-	}
-	async addNote(e) {
-		await C("POST /v1/contacts/{contact}/notes", {
-			...this.target(),
-			body: {
-				id: P(),
-				text: e
-			}
-		}), await this.notes.load();
-	}
-	async deleteNote(e) {
-		let { path: t, query: n } = this.target();
-		await C("DELETE /v1/contacts/{contact}/notes/{note}", {
-			path: {
-				...t,
-				note: e
-			},
-			query: n
-		}), await this.notes.load();
-	}
-	async merge(e, t, n) {
-		let r = {
-			...this.target(),
-			path: { contact: e }
-		};
-		await C("POST /v1/contacts/{contact}/merge", {
-			...r,
-			body: {
-				id: P(),
-				from: t,
-				values: n
-			}
-		}), await this.load();
-	}
-	async split(e) {
-		await C("POST /v1/contacts/{contact}/split", {
-			...this.target(),
-			body: {
-				id: P(),
-				member: e
-			}
-		}), await this.load();
-	}
-	target() {
-		return {
-			path: { contact: this.id },
-			query: { through: this.through }
-		};
-	}
-	readHistory(e, t) {
-		let n = {
-			through: this.through,
-			cursor: t,
-			limit: ao
-		};
-		return A("GET /v1/contacts/{contact}/history", {
-			path: { contact: e },
-			query: n
-		});
-	}
-};
-function so(e, t = "", n = null) {
-	let r = F(() => new oo(e, t), [e, t]);
-	return h(() => (r.load(), () => r.cancel()), [r, n]), r;
-}
-async function co(e, t) {
-	await C("POST /v1/sessions/{session}/identify", {
-		path: { session: e },
-		body: {
-			id: P(),
-			contact_id: t
-		}
-	});
-}
-// src/contacts/sections/Facts.tsx
-function lo({ label: e, children: t }) {
-	return n("div", { children: [n("dt", { children: e }), n("dd", { children: t })] });
-}
-function uo({ name: e, value: t }) {
-	return n("div", { children: [n("dt", { children: q(e) }), n("dd", {
-		class: e === "system.summary" ? "" : "cut",
-		dir: "auto",
-		title: t,
-		children: /(^|\.)language$/.test(e) ? hn(t) : n(ce, { text: t })
-	})] });
-}
-function fo({ identifiers: e }) {
-	return n(x, { children: e.map(({ kind: e, value: t, scope: r, verified: i }) => n(lo, {
-		label: q(e),
-		children: n("span", {
-			class: "row",
-			children: [n("span", {
-				class: "cut grow",
-				dir: "auto",
-				title: r ? `${t} (${r})` : t,
-				children: t
-			}), n(po, { verified: i })]
-		})
-	}, `${e} ${r} ${t}`)) });
-}
-function po({ verified: e }) {
-	let t = K(e ? "verified" : "unverified");
-	return n("span", {
-		class: "row",
-		role: "img",
-		"aria-label": t,
-		title: t,
-		children: e ? n(p, {
-			size: "small",
-			class: "proved"
-		}) : n(si, {
-			size: "small",
-			class: "soft"
-		})
-	});
-}
-// src/contacts/sections/History.tsx
-var mo = 4;
-function ho({ contact: e, session: t, selected: r, onOpen: i }) {
-	let a = H(!1), { busy: o, error: s, run: c } = G(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = la(l, t);
-	if (d.length === 0 && !u) return null;
-	let f = a.value ? d : d.slice(0, mo);
-	return n("section", {
-		class: "contact-section contact-history",
-		children: [
-			n("h2", { children: [K("history.title"), n("span", {
-				class: "small-text soft",
-				children: u ? `${d.length}+` : d.length
-			})] }),
-			n("ul", {
-				class: "past",
-				children: f.map((e) => n("li", { children: [e.record && n(go, {
-					entry: e,
-					record: e.record,
-					selected: r,
-					onOpen: i
-				}), e.item && n(es, {
-					at: e.at,
-					item: e.item
-				})] }, e.record?.session ?? e.item?.item_id))
-			}),
-			(f.length < d.length || u) && n(_, {
-				bare: !0,
-				small: !0,
-				disabled: o.value,
-				onClick: () => {
-					f.length === d.length && c(() => e.loadOlder()), a.value = !0;
-				},
-				children: K("showMore")
-			}),
-			n(hi, { text: s.value })
-		]
-	});
-}
-function go({ entry: e, record: t, selected: r, onOpen: i }) {
-	let { session: a, service: o, disposition: s, last_agent: c } = t, l = [
-		W(o),
-		s && T(s),
-		c && I(c)
-	].filter(Boolean).join(", ");
-	return n("button", {
-		type: "button",
-		"aria-current": r === a ? "true" : void 0,
-		title: l,
-		onClick: () => i(t),
-		children: [
-			n(le, { size: "small" }),
-			n("span", {
-				class: "cut",
-				children: [ca(e) && n("b", { children: [K("history.open"), " "] }), l]
-			}),
-			n(ts, { at: e.at })
-		]
-	});
-}
-var _o = new Map([["call", ri], ["email", un]]);
-function es({ at: e, item: { kind: t, title: r, text: i, url: a } }) {
-	let o = H(!1), s = _o.get(t) ?? an;
-	return n(x, { children: [n("button", {
-		type: "button",
-		"aria-expanded": o.value,
-		onClick: () => o.value = !o.value,
-		children: [
-			n(s, { size: "small" }),
-			n("span", {
-				class: "cut",
-				dir: "auto",
-				children: r
-			}),
-			n(ts, { at: e })
-		]
-	}), o.value && n("p", {
-		class: "contact-item",
-		dir: "auto",
-		children: n(ce, { text: [
-			`${q(t)}: ${r}`,
-			i,
-			a
-		].filter(Boolean).join("\n") })
-	})] });
-}
-var ts = ({ at: e }) => n("time", {
-	dateTime: e,
-	title: or(e),
-	children: fn(e)
-});
-// src/contacts/sections/Links.tsx
-function ns({ session: e, revision: t }) {
-	let { data: r } = ra(() => A("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return r.value?.links.length ? n("div", {
-		class: "contact-links",
-		children: [r.value.links.map(({ name: e, title: t, url: r }) => n("a", {
-			class: "button low",
-			href: r,
-			target: "_blank",
-			rel: "noopener noreferrer",
-			children: [n(_t, { size: "small" }), n("span", {
-				class: "cut",
-				children: t
-			})]
-		}, e)), !r.value.verified && n("p", {
-			class: "row small-text",
-			children: [n(u, { size: "small" }), K("links.unverified")]
-		})]
-	}) : null;
-}
-// src/contacts/sections/Notes.tsx
-var rs = 2;
-function is({ contact: e, readOnly: t }) {
-	let r = H(!1), i = H(!1), { busy: a, error: o, run: s } = G(), c = e.notes.data.value?.notes;
-	if (!c || t && c.length === 0) return null;
-	let l = i.value ? c : c.slice(0, rs);
-	return n("section", {
-		class: "contact-section contact-notes",
-		children: [
-			n("h2", { children: [K("notes.title"), !t && !r.value && n(_, {
-				bare: !0,
-				small: !0,
-				icon: pn,
-				"aria-label": K("notes.addLong"),
-				onClick: () => r.value = !0,
-				children: K("notes.add")
-			})] }),
-			r.value && n(os, {
-				busy: a.value,
-				onSave: async (t) => {
-					(!t || await s(() => e.addNote(t))) && (r.value = !1);
-				},
-				onCancel: () => r.value = !1
-			}),
-			n(hi, { text: o.value }),
-			l.map((r) => n(as, {
-				note: r,
-				onDelete: r.deletable && !t ? () => void s(() => e.deleteNote(r.note_id)) : null
-			}, r.note_id)),
-			l.length < c.length && n(_, {
-				bare: !0,
-				small: !0,
-				onClick: () => i.value = !0,
-				children: K("showMore")
-			})
-		]
-	});
-}
-function as({ note: { text: e, author: t, at: r }, onDelete: i }) {
-	let a = H(!1), o = t.startsWith("agent:") ? I(t.slice(6)) : t.replace(/^key:/, "");
-	return n("div", {
-		class: "saved-note",
-		children: [n(nr, {
-			text: e,
-			markdown: !0
-		}), n("div", {
-			class: "row",
-			children: [n("span", {
-				class: "small-text soft grow",
-				children: [
-					o,
-					", ",
-					fn(r)
-				]
-			}), i && n(_, {
-				small: !0,
-				...a.value ? {} : {
-					bare: !0,
-					icon: B,
-					iconLabel: K("notes.delete")
-				},
-				onClick: a.value ? i : () => a.value = !0,
-				onBlur: () => a.value = !1,
-				children: a.value && K("notes.confirm")
-			})]
-		})]
-	});
-}
-function os({ busy: e, onSave: t, onCancel: r }) {
-	let i = E(null);
-	return h(() => i.current?.focus(), []), n("form", {
-		class: "new-note",
-		onSubmit: (e) => {
-			e.preventDefault(), t(i.current?.value.trim() ?? "");
-		},
-		children: [n("textarea", {
-			ref: i,
-			class: "field",
-			rows: 2,
-			dir: "auto",
-			"aria-label": K("notes.text")
-		}), n("div", {
-			class: "row",
-			children: [n(_, {
-				type: "submit",
-				small: !0,
-				disabled: e,
-				children: K("save")
-			}), n(_, {
-				bare: !0,
-				small: !0,
-				onClick: r,
-				children: j("form.cancel")
-			})]
-		})]
-	});
-}
-// src/contacts/sections/Related.tsx
-function ss({ title: e, contacts: t, action: r, onSelect: i, disabled: a }) {
-	return t.length === 0 ? null : n("section", {
-		class: "contact-section",
-		children: [n("h2", { children: e }), n("ul", {
-			class: "contact-list",
-			"aria-label": e,
-			children: t.map((e) => n("li", {
-				class: "row",
-				children: [n("div", {
-					class: "grow",
-					children: [n("p", {
-						class: "cut",
-						dir: "auto",
-						children: J(e)
-					}), n("p", {
-						class: "cut small-text soft",
-						children: aa(e)
-					})]
-				}), i && n(_, {
-					small: !0,
-					disabled: a,
-					"aria-label": `${r}: ${J(e)}`,
-					onClick: () => i(e),
-					children: r
-				})]
-			}, e.contact_id))
-		})]
-	});
-}
-// src/contacts/ContactPanel.tsx
-function cs({ contact: e, conversation: t, status: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
-	let c = H(null), { busy: l, error: u, run: d } = G(), { value: f } = e.profile.data, { value: p } = e.profile.problem, m = f?.identifiers ?? [], h = f ? oa(f, t?.attributes) : t?.attributes ?? {}, g = f?.attributes.name ?? t?.name ?? (f ? J(f) : ""), v = Object.entries(h).filter(([e, t]) => (e !== "name" || t !== g) && !sa(e, t, m)), y = f !== null && !i, b = (e) => () => c.value = e;
-	return n(x, { children: [
-		n("section", {
-			class: "contact-section contact-profile",
-			"data-contact": f?.contact_id,
-			children: [
-				n("div", {
-					class: "row who",
-					children: [
-						n(st, {
-							name: g,
-							class: "big"
-						}),
-						n("div", {
-							class: "grow",
-							children: [n("h2", {
-								dir: "auto",
-								children: g
-							}), r]
-						}),
-						y && n(at, {
-							label: K("menu"),
-							icon: er,
-							children: [
-								n(_, {
-									bare: !0,
-									onClick: b("edit"),
-									children: K("edit.title")
-								}),
-								n(_, {
-									bare: !0,
-									onClick: b("find"),
-									children: K("merge.find")
-								}),
-								t && n(_, {
-									bare: !0,
-									onClick: b("link"),
-									children: K("link.title")
-								})
-							]
-						})
-					]
-				}),
-				n("dl", {
-					class: "facts",
-					children: [
-						n(fo, { identifiers: m }),
-						v.map(([e, t]) => n(uo, {
-							name: e,
-							value: t
-						}, e)),
-						s
-					]
-				}),
-				n(ea, {
-					label: K("tags.title"),
-					addLabel: K("tags.add"),
-					tags: f?.tags ?? [],
-					available: oe(t?.unit),
-					onChange: y ? (t) => void d(() => e.changeTags(t)) : void 0
-				}),
-				t && n(ns, {
-					session: t.session,
-					revision: t.revision
-				}),
-				n(hi, { text: u.value || (p && !i ? ta(p) : "") })
-			]
-		}),
-		n(ss, {
-			title: K("duplicates.title"),
-			contacts: f?.duplicates ?? [],
-			action: K("merge.go"),
-			onSelect: y ? (e) => c.value = { merge: e } : null
-		}),
-		n(ss, {
-			title: K("members.title"),
-			contacts: f?.members ?? [],
-			action: K("members.split"),
-			disabled: l.value,
-			onSelect: y ? (t) => void d(() => e.split(t.contact_id)) : null
-		}),
-		n(ho, {
-			contact: e,
-			session: t?.session,
-			selected: a,
-			onOpen: o
-		}),
-		n(is, {
-			contact: e,
-			readOnly: i
-		}),
-		n(ls, {
-			contact: e,
-			conversation: t,
-			open: c.value,
-			onChange: (e) => c.value = e
-		})
-	] });
-}
-function ls({ contact: e, conversation: t, open: r, onChange: i }) {
-	let { value: a } = e.profile.data, o = () => i(null);
-	if (!r || !a) return null;
-	if (r === "edit") return n(ma, {
-		contact: e,
-		profile: a,
-		onClose: o
-	});
-	if (typeof r == "object") return n(io, {
-		contact: e,
-		profile: a,
-		other: r.merge,
-		onClose: o
-	});
-	let s = async ({ contact_id: e }) => {
-		t && await co(t.session, e), t?.onLinked?.(e), o();
-	}, c = r === "link";
-	return n(ro, {
-		title: K(c ? "link.title" : "merge.find"),
-		hint: c ? K("link.hint") : "",
-		action: K(c ? "link.go" : "merge.next"),
-		except: a.contact_id,
-		onSelect: c ? s : async (e) => i({ merge: e }),
-		onClose: o
-	});
-}
-// src/contacts/dialogs/ContactDialog.tsx
-function us({ summary: e, conversation: t, onOpen: r, onClose: i }) {
-	let { busy: a, error: o, run: s } = G(), c = async (t) => {
-		await s(() => co(t, e.contact_id)) && i();
-	};
-	return n(rt, {
-		label: J(e),
-		class: "form-dialog contact-dialog",
-		onClose: i,
-		children: [te.value ? n(ds, {
-			id: e.contact_id,
-			onOpen: r
-		}) : n(fs, { summary: e }), n("div", {
-			class: "contact-section",
-			children: [n(hi, { text: o.value }), n("div", {
-				class: "row actions",
-				children: [n(_, {
-					onClick: i,
-					children: j("form.close")
-				}), t && n(_, {
-					disabled: a.value,
-					onClick: () => void c(t.session),
-					children: n("span", {
-						class: "cut",
-						children: K("link.named", { name: U(t.name) })
-					})
-				})]
-			})]
-		})]
-	});
-}
-function ds({ id: e, onOpen: t }) {
-	return n(cs, {
-		contact: so(e),
-		onOpen: t
-	});
-}
-function fs({ summary: e }) {
-	let t = J(e);
-	return n("section", {
-		class: "contact-section",
-		children: [
-			n("div", {
-				class: "row who",
-				children: [n(st, {
-					name: t,
-					class: "big"
-				}), n("div", {
-					class: "grow",
-					children: [n("h2", {
-						dir: "auto",
-						children: t
-					}), n("p", {
-						class: "small-text soft",
-						children: e.names.slice(1).map(U).join(", ")
-					})]
-				})]
-			}),
-			n("dl", {
-				class: "facts",
-				children: n(fo, { identifiers: e.identifiers })
-			}),
-			n("p", {
-				class: "small-text soft",
-				children: K("summaryOnly")
-			})
-		]
-	});
-}
+import { $ as e, A as t, At as n, B as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, Ft as g, G as _, Gn as v, Gt as y, H as b, Hn as ee, Ht as x, I as te, In as S, It as ne, Jt as re, K as ie, Kt as ae, L as oe, Ln as C, Lt as se, M as ce, Mn as w, Mt as le, N as ue, Nn as de, Nt as et, On as tt, Ot as nt, P as rt, Pn as it, Pt as at, Q as ot, Qt as T, R as st, Rn as E, Rt as D, S as ct, St as lt, T as ut, Tn as dt, Tt as en, U as tn, Un as O, Ut as nn, V as rn, Vn as k, Vt as A, W as an, Wn as j, Wt as M, X as on, Xt as sn, Y as cn, Z as ln, Zt as un, _ as dn, _n as er, a as tr, an as nr, at as rr, b as ir, bn as ar, c as or, cn as N, ct as P, d as sr, et as F, f as cr, fn as lr, g as ur, gn as dr, gt as ei, h as ti, hn as ni, ht as ri, i as ii, it as ai, j as oi, jn as si, jt as ci, k as li, kn as I, kt as ui, l as di, ln as ea, lt as L, nn as ta, nt as na, o as ra, on as ia, ot as aa, p as oa, q as sa, qt as R, r as ca, rn as la, rt as ua, s as da, tn as z, tt as eo, u as to, ut as no, v as B, vn as ro, w as io, wn as ao, wt as oo, x as so, xn as V, xt as co, y as H, yn as U, yt as lo, z as uo, zn as W, zt as G } from "./shared.js";
+import { a as es, c as ts, i as ns, n as rs, o as is, r as as, s as os, t as ss } from "./contacts.js";
 // src/desk/i18n.ts
-var Y = tn({
+var K = tt({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -1252,6 +129,7 @@ var Y = tn({
 	"finish.note": "Wrap-up note",
 	"finish.go": "Complete",
 	"finish.unknown": "No disposition is named {name}. Choose one of: {names}.",
+	"embedded.notYours": "This conversation appears here when it is offered or assigned to you.",
 	"empty.title": "No open conversations",
 	"empty.nobody": "No customers waiting",
 	"empty.offer": "Select Accept or press {key}.",
@@ -1370,7 +248,7 @@ var Y = tn({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => di(() => import("./desk-de.js"), [], import.meta.url) }), X = (e) => e || Y("customer.unknown"), ps = {
+}, { de: () => l(() => import("./desk-de.js"), [], import.meta.url) }), q = (e) => e || K("customer.unknown"), J = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -1389,21 +267,21 @@ var Y = tn({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, ms = [
+}, cs = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], hs = new ft("localStorage", "holdfast.desk."), gs = t(hs.get("keys") ?? {}), Z = (e) => gs.value[e] ?? ps[e];
-function _s(e, t) {
-	let n = Object.keys(ps);
-	if (t && n.some((n) => n !== e && Z(n) === t)) return !1;
-	let { [e]: r, ...i } = gs.value;
-	return gs.value = t && t !== ps[e] ? {
+], ls = new nr("localStorage", "holdfast.desk."), us = E(ls.get("keys") ?? {}), Y = (e) => us.value[e] ?? J[e];
+function ds(e, t) {
+	let n = Object.keys(J);
+	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
+	let { [e]: r, ...i } = us.value;
+	return us.value = t && t !== J[e] ? {
 		...i,
 		[e]: t
-	} : i, hs.set("keys", gs.value), !0;
+	} : i, ls.set("keys", us.value), !0;
 }
 var ec = {
 	ArrowDown: "↓",
@@ -1428,131 +306,131 @@ function nc(e) {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(ps).find((e) => Z(e) === t);
+	let r = Object.keys(J).find((e) => Y(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
 function rc({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return Y("why.preferred");
-	let a = i(r);
+	if (e === 0) return K("why.preferred");
+	let i = re(r);
 	return [
-		t > 1 ? Y("why.first", {
+		t > 1 ? K("why.first", {
 			count: t,
-			idle: R(n)
-		}) : Y("why.only"),
-		a && Y("why.skills", { skills: a }),
-		e > 1 && Y("why.expanded", { tier: e })
+			idle: V(n)
+		}) : K("why.only"),
+		i && K("why.skills", { skills: i }),
+		e > 1 && K("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function ic({ mode: e, from: t, nick: n }, r) {
-	return e ? Y(`offer.${e}`, { name: t ? U(I(t)) : Y("offer.colleague") }) : Y(r, { name: r === "title.offer" ? X(n) : U(X(n)) });
+function X({ mode: e, from: t, nick: n }, r) {
+	return e ? K(`offer.${e}`, { name: t ? I(G(t)) : K("offer.colleague") }) : K(r, { name: r === "title.offer" ? q(n) : I(q(n)) });
 }
-function ac({ offer: e, rings: t, onAccept: r, onDecline: i }) {
-	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m } = e, h = e.note || e.summary || e.first, g = Date.parse(d), v = Math.max(0, Math.ceil((g - V.value) / 1e3)), y = X(a), b = [o && W(o), S(s)].filter((e, t, n) => e && n.indexOf(e) === t), x = u.map(I).join(", "), ee = n("span", {
+function ic({ offer: t, rings: n, onAccept: r, onDecline: i }) {
+	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m } = t, h = t.note || t.summary || t.first, g = Date.parse(d), _ = Math.max(0, Math.ceil((g - B.value) / 1e3)), v = q(a), y = [o && R(o), M(s)].filter((e, t, n) => e && n.indexOf(e) === t), b = u.map(G).join(", "), ee = D("span", {
 		class: "left",
-		children: [v, n("span", {
+		children: [_, D("span", {
 			class: "unseen",
-			children: [" ", Y("offer.left")]
+			children: [" ", K("offer.left")]
 		})]
-	}), C = n("div", {
+	}), x = D("div", {
 		class: "tide",
-		style: { "--t": (g - V.value) / Math.max(1, g - f) }
+		style: { "--t": (g - B.value) / Math.max(1, g - f) }
 	});
-	return t ? n("li", {
+	return n ? D("li", {
 		class: `offer rings ${p || m ? "explained" : ""}`,
-		"data-reservation": e.reservation,
+		"data-reservation": t.reservation,
 		children: [
-			n("div", {
+			D("div", {
 				class: "row",
-				children: [n("div", {
+				children: [D("div", {
 					class: "grow",
-					children: [n("b", {
+					children: [D("b", {
 						dir: "auto",
-						children: y
-					}), n("p", {
+						children: v
+					}), D("p", {
 						class: "row small-text soft",
-						children: [n(le, { size: "small" }), n("span", {
+						children: [D(ne, { size: "small" }), D("span", {
 							class: "cut",
-							children: b.join(", ")
+							children: y.join(", ")
 						})]
 					})]
 				}), ee]
 			}),
-			p && n("b", { children: ic(e, "title.offer") }),
-			h && n("p", {
+			p && D("b", { children: X(t, "title.offer") }),
+			h && D("p", {
 				class: "first",
 				dir: "auto",
 				title: h,
 				children: h
 			}),
-			l && n("p", {
+			l && D("p", {
 				class: "small-text",
-				children: Y("offer.afterwards")
+				children: K("offer.afterwards")
 			}),
-			!l && !p && (c || x) && n("p", {
+			!l && !p && (c || b) && D("p", {
 				class: "small-text soft",
 				children: [
-					c && Y("offer.waits", { time: R(ui(c)) }),
+					c && K("offer.waits", { time: V(H(c)) }),
 					" ",
-					x && Y("offer.before", { names: U(x) })
+					b && K("offer.before", { names: I(b) })
 				]
 			}),
-			m && !p && n("p", {
+			m && !p && D("p", {
 				class: "small-text soft why-me",
 				children: [
-					n("b", { children: Y("why.title") }),
+					D("b", { children: K("why.title") }),
 					" ",
 					rc(m)
 				]
 			}),
-			n("div", {
+			D("div", {
 				class: "row",
-				children: [n(_, {
+				children: [D(e, {
 					primary: !0,
 					class: "grow",
 					onClick: r,
 					children: [
-						Y("offer.accept"),
+						K("offer.accept"),
 						" ",
-						n("kbd", { children: Z("accept") })
+						D("kbd", { children: Y("accept") })
 					]
-				}), n(_, {
+				}), D(e, {
 					onClick: i,
-					children: Y("offer.decline")
+					children: K("offer.decline")
 				})]
 			}),
-			C
+			x
 		]
-	}) : n("li", {
+	}) : D("li", {
 		class: "offer brief",
-		"data-reservation": e.reservation,
+		"data-reservation": t.reservation,
 		children: [
-			n("b", {
+			D("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [b.join(", "), h].filter(Boolean).join("\n"),
-				children: p ? `${Y(`invite.${p}`)}: ${y}` : y
+				title: [y.join(", "), h].filter(Boolean).join("\n"),
+				children: p ? `${K(`invite.${p}`)}: ${v}` : v
 			}),
 			ee,
-			n(_, {
+			D(e, {
 				small: !0,
-				"aria-label": Y("offer.acceptWhom", { name: y }),
+				"aria-label": K("offer.acceptWhom", { name: v }),
 				onClick: r,
-				children: Y("offer.accept")
+				children: K("offer.accept")
 			}),
-			n(_, {
+			D(e, {
 				bare: !0,
 				small: !0,
-				iconLabel: Y("offer.declineWhom", { name: y }),
-				icon: B,
+				iconLabel: K("offer.declineWhom", { name: v }),
+				icon: L,
 				onClick: i
 			}),
-			C
+			x
 		]
 	});
 }
-function oc(e, t, n) {
+function ac(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -1582,7 +460,7 @@ function oc(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var sc = {
+var oc = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -1611,13 +489,13 @@ var sc = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Q = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, cc = (e) => e.overdue !== null && Q(e);
-function lc(e, t, n) {
+}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, sc = (e) => e.overdue !== null && Z(e);
+function cc(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, contact: n = {}, data: r = {}, identity: i = "", unit: a = "", thread: o = "" } = t;
 			return {
-				...sc,
+				...oc,
 				service: e,
 				unit: a,
 				thread: o,
@@ -1627,18 +505,18 @@ function lc(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return pc(e, t.party, n);
-		case "left": return mc(e, t, n);
+		case "joined": return el(e, t.party, n);
+		case "left": return tl(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: el(e.here, t.party, { away: t.type === "away" })
+			here: al(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return hc(e, t);
-		case "notice": return _c(e, t);
+		case "message": return nl(e, t);
+		case "notice": return il(e, t);
 		case "data": return {
 			...e,
-			data: tl(e.data, t.set, t.removed)
+			data: ol(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -1652,7 +530,7 @@ function lc(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return dc(e, t, n);
+		case "assigned": return uc(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -1674,9 +552,9 @@ function lc(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? uc(r, t.at) : r;
+			return t.agent === n ? lc(r, t.at) : r;
 		}
-		case "stopped": return uc(e, t.at);
+		case "stopped": return lc(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -1686,18 +564,18 @@ function lc(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return fc(e, t, n);
+		case "reply_deadline_missed": return dc(e, t, n);
 		default: return t.type, e;
 	}
 }
-var uc = (e, t) => e.phase === "done" ? e : {
+var lc = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
 };
-function dc(e, t, n) {
+function uc(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -1707,10 +585,10 @@ function dc(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function fc(e, t, n) {
+function dc(e, t, n) {
 	let r = {
 		...e,
-		...oc(e, t, n)
+		...ac(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -1719,9 +597,9 @@ function fc(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? uc(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? lc(r, t.at) : r;
 }
-function pc(e, t, n) {
+function el(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -1739,17 +617,17 @@ function pc(e, t, n) {
 		here: r
 	};
 }
-function mc(e, { party: t, reason: n, at: r }, i) {
+function tl(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? uc(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? lc(o, r) : o;
 }
-function hc(e, t) {
-	let n = gc(e, t);
+function nl(e, t) {
+	let n = rl(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -1766,7 +644,7 @@ function hc(e, t) {
 		since: r === e.me ? null : e.since ?? a
 	};
 }
-function gc(e, { by: t = 0, text: n, at: r, audience: i }) {
+function rl(e, { by: t = 0, text: n, at: r, audience: i }) {
 	if (i !== void 0 && i !== "all") return e;
 	let a = e.here.get(t), o = {
 		...e,
@@ -1786,13 +664,13 @@ function gc(e, { by: t = 0, text: n, at: r, audience: i }) {
 		overdue: null
 	} : e;
 }
-function _c(e, t) {
+function il(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file") return hc(e, {
+	if (t.kind === "file") return nl(e, {
 		...t,
 		type: "message",
 		text: t.name
@@ -1801,21 +679,21 @@ function _c(e, t) {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = el(e.here, n, { nick: r });
+	let { nick: r } = t, i = al(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function el(e, t, n) {
+function al(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function tl(e, t = {}, n = []) {
+function ol(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -1824,51 +702,51 @@ function tl(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var nl = t(document.hasFocus()), rl = () => {
-	nl.value = document.hasFocus();
+var sl = E(document.hasFocus()), cl = () => {
+	sl.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, rl);
-document.addEventListener("visibilitychange", rl);
+for (let e of ["focus", "blur"]) window.addEventListener(e, cl);
+document.addEventListener("visibilitychange", cl);
 // src/desk/alarm/bell.ts
-var il = 3, al = 120, ol = [[659, 0], [880, .16]], sl = t(!1), $ = null;
-function cl() {
-	if (!($ ??= typeof AudioContext > "u" ? null : new AudioContext()) || $.state === "running") return;
-	let { state: e } = $;
-	$.resume().then(() => {
-		sl.value = !1;
-	}), sl.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var ll = 3, ul = 120, dl = [[659, 0], [880, .16]], eu = E(!1), Q = null;
+function tu() {
+	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
+	let { state: e } = Q;
+	Q.resume().then(() => {
+		eu.value = !1;
+	}), eu.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function ll(e, t, n) {
-	if (!$) return null;
-	let r = $.createOscillator(), i = $.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect($.destination), r.start(e), r.stop(e + .5), r;
+function nu(e, t, n) {
+	if (!Q) return null;
+	let r = Q.createOscillator(), i = Q.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
 }
-function ul(e, t) {
-	cl();
-	let n = $?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), al); i += il) for (let [e, a] of ol) r.push(ll(n + i + a, e, t));
+function ru(e, t) {
+	tu();
+	let n = Q?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), ul); i += ll) for (let [e, a] of dl) r.push(nu(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function dl(e) {
-	cl(), ll($?.currentTime ?? 0, 587, e / 2);
+function iu(e) {
+	tu(), nu(Q?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var fl = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${rr}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, pl = {
-	calm: fl("#0b5f74", "#fff"),
-	unread: fl("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: fl("#d23a2b", "#fff")
+var au = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${se}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, ou = {
+	calm: au("#0b5f74", "#fff"),
+	unread: au("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: au("#d23a2b", "#fff")
 };
-function ml(e, t) {
+function su(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== pl[e] && (n.href = pl[e]);
+	n && n.href !== ou[e] && (n.href = ou[e]);
 }
 // src/desk/alarm/tabs.ts
-var hl = class {
+var cu = class {
 	constructor(e) {
-		N(this, "isFirst", !navigator.locks), N(this, "id", P()), N(this, "looked", new Set()), N(this, "channel", void 0), N(this, "ended", new AbortController());
+		N(this, "isFirst", !navigator.locks), N(this, "id", lr()), N(this, "looked", new Set()), N(this, "channel", void 0), N(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -1890,36 +768,36 @@ var hl = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, gl = 1e4, _l = new ft("localStorage", "holdfast.desk."), eu = {
+}, lu = 1e4, uu = new nr("localStorage", "holdfast.desk."), du = {
 	off: 0,
 	low: .06,
 	full: .25
-}, tu = t(_l.get("loudness") ?? "full");
-function nu() {
+}, $ = E(uu.get("loudness") ?? "full");
+function ed() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function ru(e) {
-	let t = new hl(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, cl, { signal: r.signal });
+function td(e) {
+	let t = new cu(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, tu, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ul(r, eu[tu.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? iu(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ru(r, du[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? nd(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = L(() => {
+	}, a = C(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = O(() => [...e.conversations.value.values()].filter((t) => !nl.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = L(() => {
+	}), o = S(() => [...e.conversations.value.values()].filter((t) => !sl.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = C(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > gl && (c = Date.now(), dl(eu[tu.peek()])), s = n;
-	}), u = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => cc(e.value)).length), d = u.peek(), f = L(() => {
-		u.value > d && e.isSettled && t.isFirst && dl(eu[tu.peek()]), d = u.value;
-	}), p = L(() => {
+		n > s && e.isSettled && t.isFirst && Date.now() - c > lu && (c = Date.now(), iu(du[$.peek()])), s = n;
+	}), u = S(() => [...e.conversations.value.values()].filter(({ facts: e }) => sc(e.value)).length), d = u.peek(), f = C(() => {
+		u.value > d && e.isSettled && t.isFirst && iu(du[$.peek()]), d = u.value;
+	}), p = C(() => {
 		let [t] = e.offers.value;
-		if (t) return ml("rings", ic(t, "title.offer"));
+		if (t) return su("rings", X(t, "title.offer"));
 		let n = o.value;
-		ml(n ? "unread" : "calm", n ? Y("title.unread", { count: n }) : Y("title.calm"));
+		su(n ? "unread" : "calm", n ? K("title.unread", { count: n }) : K("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -1932,10 +810,10 @@ function ru(e) {
 		r.abort(), t.stop();
 	};
 }
-function iu(e) {
+function nd(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = ic(e, "notify.offer");
+	let i = X(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -1947,13 +825,13 @@ function iu(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var au = [
+var rd = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function ou(e) {
+function id(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -1961,89 +839,89 @@ function ou(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? Y(t[e]) : e;
+	return Object.hasOwn(t, e) ? K(t[e]) : e;
 }
-var su = () => D.value?.reasons.length ? D.value.reasons : au;
-function cu({ desk: e, onCommands: t }) {
-	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? Y("own.ready") : Y("own.notReady")}${!a && r?.reason && !i ? `: ${ou(r.reason)}` : ""}`;
-	return n("header", { children: [
-		n("span", {
+var ad = () => A.value?.reasons.length ? A.value.reasons : rd;
+function od({ desk: t, onCommands: n }) {
+	let { value: r } = t.own, { value: i } = t.wanted, a = r?.state === "ready", o = t.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? K("own.ready") : K("own.notReady")}${!a && r?.reason && !i ? `: ${id(r.reason)}` : ""}`;
+	return D("header", { children: [
+		D("span", {
 			class: "own",
-			children: [n(_, {
+			children: [D(e, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": a,
-				title: Y(a ? "own.rest" : "own.go"),
+				title: K(a ? "own.rest" : "own.go"),
 				onClick: () => {
-					nu(), e.go(a ? "not_ready" : "ready");
+					ed(), t.go(a ? "not_ready" : "ready");
 				},
-				children: [n("span", { class: `dot ${a && o ? "on" : ""}` }), n("span", {
+				children: [D("span", { class: `dot ${a && o ? "on" : ""}` }), D("span", {
 					class: "cut",
-					children: o || !r ? n("b", { children: s }) : Y("own.unsure", { state: s })
+					children: o || !r ? D("b", { children: s }) : K("own.unsure", { state: s })
 				})]
-			}), n(at, {
-				label: Y("own.menu"),
-				icon: lr,
-				children: [n(_, {
+			}), D(ie, {
+				label: K("own.menu"),
+				icon: no,
+				children: [D(e, {
 					bare: !0,
-					onClick: () => void e.go("ready"),
-					children: Y("own.ready")
-				}), su().map((t) => n(_, {
+					onClick: () => void t.go("ready"),
+					children: K("own.ready")
+				}), ad().map((n) => D(e, {
 					bare: !0,
-					onClick: () => void e.go("not_ready", t),
+					onClick: () => void t.go("not_ready", n),
 					children: [
-						Y("own.notReady"),
+						K("own.notReady"),
 						": ",
-						ou(t)
+						id(n)
 					]
-				}, t))]
+				}, n))]
 			})]
 		}),
-		n("span", { class: "grow" }),
-		n(_, {
+		D("span", { class: "grow" }),
+		D(e, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: ai,
-			onClick: t,
-			children: [n("span", {
+			icon: p,
+			onClick: n,
+			children: [D("span", {
 				class: "unseen",
-				children: Y("commands.title")
-			}), n("kbd", { children: Z("commands") })]
+				children: K("commands.title")
+			}), D("kbd", { children: Y("commands") })]
 		})
 	] });
 }
-function lu({ desk: e }) {
-	let { state: t, reason: r } = e.own.value ?? {};
-	return t !== "not_ready" || r !== "no_answer" ? null : n("div", {
+function sd({ desk: t }) {
+	let { state: n, reason: r } = t.own.value ?? {};
+	return n !== "not_ready" || r !== "no_answer" ? null : D("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [n("p", { children: Y("own.noAnswer") }), n(_, {
+		children: [D("p", { children: K("own.noAnswer") }), D(e, {
 			small: !0,
-			disabled: e.wanted.value !== null,
-			onClick: () => void e.go("ready"),
-			children: Y("own.go")
+			disabled: t.wanted.value !== null,
+			onClick: () => void t.go("ready"),
+			children: K("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var uu = "agent ", du = "queue ", fu = "step ";
-function pu(e) {
-	let { value: t } = D;
+var cd = "agent ", ld = "queue ", ud = "step ";
+function dd(e) {
+	let { value: t } = A;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: du + e,
-		label: S(e),
-		group: Y("transfer.queue")
+		value: ld + e,
+		label: M(e),
+		group: K("transfer.queue")
 	})), r = t.agents.filter(({ agent: e }) => e !== z.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: uu + e,
+		value: cd + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(S).join(", ")].filter(Boolean).join(" · "),
-		group: Y("transfer.colleague")
-	})), i = (he(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: fu + e,
+		hint: [t && t !== e && e, n.map(M).join(", ")].filter(Boolean).join(" · "),
+		group: K("transfer.colleague")
+	})), i = (ae(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: ud + e,
 		label: t,
-		group: Y("transfer.step")
+		group: K("transfer.step")
 	}));
 	return [
 		...n,
@@ -2051,150 +929,150 @@ function pu(e) {
 		...r
 	];
 }
-var mu = "transfer";
-function hu({ one: e }) {
-	let t = H(""), r = H(""), i = e.draft("transfer"), a = H(!0), o = pu(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(fu)), c = (n) => {
-		let s = new FormData(n), c = String(s.get("target") ?? "").trim(), l = pi(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (o.length && !l) {
-			let e = o.map(({ label: e }) => U(e)).slice(0, 8);
-			r.value = Y("transfer.unknown", {
-				name: U(c),
+var ef = "transfer";
+function tf({ one: t }) {
+	let r = w(""), i = w(""), a = t.draft("transfer"), o = w(!0), s = dd(t.facts.value.service), c = s.some(({ value: e }) => e.startsWith(ud)), l = (e) => {
+		let n = new FormData(e), c = String(n.get("target") ?? "").trim(), l = an(s, c) ?? s.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (s.length && !l) {
+			let e = s.map(({ label: e }) => I(e)).slice(0, 8);
+			i.value = K("transfer.unknown", {
+				name: I(c),
 				names: e.join(", ")
 			});
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(fu) ? {
+			return e.startsWith(ud) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(uu) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(l?.value ?? `${s.get("kind")} ${c}`, a.value);
-		e.forget("transfer"), i.value.trim() && e.model.thread.post({
+			} : e.startsWith(cd) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(l?.value ?? `${n.get("kind")} ${c}`, o.value);
+		t.forget("transfer"), a.value.trim() && t.model.thread.post({
 			op: "note",
-			text: i.value.trim()
-		}), e.model.thread.post({
+			text: a.value.trim()
+		}), t.model.thread.post({
 			op: "transfer",
 			...u
-		}), i.value = "", t.value = "", r.value = "", n.closest("[popover]")?.hidePopover();
+		}), a.value = "", r.value = "", i.value = "", e.closest("[popover]")?.hidePopover();
 	};
-	return n(at, {
-		id: mu,
-		label: Y("transfer.go"),
-		icon: _e,
+	return D(ie, {
+		id: ef,
+		label: K("transfer.go"),
+		icon: n,
 		worded: !0,
 		form: !0,
-		children: n("form", {
+		children: D("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), c(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				!D.value && n(w, {
-					label: Y("transfer.kind"),
+				!A.value && D(F, {
+					label: K("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: Y("transfer.queue")
+						label: K("transfer.queue")
 					}, {
 						value: "agent",
-						label: Y("transfer.colleague")
+						label: K("transfer.colleague")
 					}]
 				}),
-				n(ne, {
+				D(b, {
 					name: "target",
-					label: Y(s ? "transfer.toOrStep" : D.value ? "transfer.to" : "transfer.name"),
-					choices: o,
-					text: t.value,
+					label: K(c ? "transfer.toOrStep" : A.value ? "transfer.to" : "transfer.name"),
+					choices: s,
+					text: r.value,
 					onText: (e) => {
-						t.value = e, r.value = "";
+						r.value = e, i.value = "";
 					},
-					trouble: r.value
+					trouble: i.value
 				}),
-				pi(o, t.value)?.value.startsWith(fu) && n("label", {
+				an(s, r.value)?.value.startsWith(ud) && D("label", {
 					class: "row",
-					children: [n("input", {
+					children: [D("input", {
 						type: "checkbox",
-						checked: a.value,
-						onChange: ({ currentTarget: e }) => a.value = e.checked
-					}), Y("transfer.return")]
+						checked: o.value,
+						onChange: ({ currentTarget: e }) => o.value = e.checked
+					}), K("transfer.return")]
 				}),
-				n(w, {
-					label: Y("transfer.note"),
+				D(F, {
+					label: K("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: i.value,
-					onInput: ({ currentTarget: e }) => i.value = e.value
+					value: a.value,
+					onInput: ({ currentTarget: e }) => a.value = e.value
 				}),
-				n(_, {
+				D(e, {
 					type: "submit",
 					primary: !0,
-					children: Y("transfer.go")
+					children: K("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var gu = "finish";
-function _u({ one: e, hidden: t }) {
-	let { service: r, disposition: i } = e.facts.value, a = H(""), o = function(e) {
-		return (D.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var nf = "finish";
+function rf({ one: t, hidden: n }) {
+	let { service: r, disposition: i } = t.facts.value, a = w(""), o = function(e) {
+		return (A.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: T(e)
+			label: y(e)
 		}));
-	}(r), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = pi(o, n);
+	}(r), s = t.draft("result"), c = t.draft("finish"), l = t.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (e) => {
+		let n = String(new FormData(e).get("disposition") ?? "").trim(), r = an(o, n);
 		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => U(e)).slice(0, 8);
-			a.value = Y("finish.unknown", {
-				name: U(n),
+			let e = o.map(({ label: e }) => I(e)).slice(0, 8);
+			a.value = K("finish.unknown", {
+				name: I(n),
 				names: e.join(", ")
 			});
 			return;
 		}
-		e.forget("conclude");
-		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
-		e.model.thread.post({
+		t.forget("conclude");
+		let i = r?.value ?? n, s = String(new FormData(e).get("note") ?? "").trim();
+		t.model.thread.post({
 			op: "conclude",
 			...i ? { disposition: i } : {},
 			...s ? { note: s } : {}
 		});
 	};
-	return n("section", {
-		hidden: t,
-		children: [n("h2", { children: Y("finish.title") }), n("form", {
-			id: gu,
+	return D("section", {
+		hidden: n,
+		children: [D("h2", { children: K("finish.title") }), D("form", {
+			id: nf,
 			class: "conclude",
 			onSubmit: (e) => {
 				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				n(ne, {
+				D(b, {
 					name: "disposition",
-					label: Y("finish.result"),
+					label: K("finish.result"),
 					choices: o,
 					text: s.value,
-					hint: i && T(i),
+					hint: i && y(i),
 					onText: (e) => {
 						s.value = e, a.value = "";
 					},
 					trouble: a.value
 				}),
-				n(w, {
-					label: Y("finish.note"),
+				D(F, {
+					label: K("finish.note"),
 					name: "note",
 					lines: 2,
 					value: c.value,
 					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				n(_, {
+				D(e, {
 					type: "submit",
-					icon: fe,
+					icon: aa,
 					disabled: l,
 					children: [
-						l ? ii("talk.sending") : Y("finish.go"),
+						l ? f("talk.sending") : K("finish.go"),
 						" ",
-						n("kbd", { children: Z("finish") })
+						D("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -2202,10 +1080,10 @@ function _u({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function ed(e, { consult: t, mode: n, agent: r }) {
+function af(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: Y(`colleague.${e}Whom`, { name: I(r) }),
+		label: K(`colleague.${e}Whom`, { name: G(r) }),
 		run: t
 	});
 	return [
@@ -2224,230 +1102,230 @@ function ed(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function td({ one: e, consult: t }) {
+function of({ one: t, consult: n }) {
 	let r = [
 		"consult",
 		"transfer",
 		"end_consult"
-	].some((t) => e.isPending(t));
-	return n("div", {
+	].some((e) => t.isPending(e));
+	return D("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": I(t.agent),
-		children: ed(e, t).map(({ name: e, label: t, run: i }) => n(_, {
+		"aria-label": G(n.agent),
+		children: af(t, n).map(({ name: t, label: n, run: i }) => D(e, {
 			small: !0,
-			title: t,
+			title: n,
 			disabled: r,
 			onClick: i,
-			children: Y(`colleague.${e}`)
-		}, e))
+			children: K(`colleague.${t}`)
+		}, t))
 	});
 }
-function nd({ one: e, consult: { consult: t, mode: r, target: i } }) {
-	let a = rn(i);
-	return n("li", { children: [
-		n(st, { icon: sn }),
-		n("span", {
+function sf({ one: t, consult: { consult: n, mode: r, target: i } }) {
+	let a = or(i);
+	return D("li", { children: [
+		D(ot, { icon: P }),
+		D("span", {
 			class: "grow cut",
 			children: a
 		}),
-		n("span", {
+		D("span", {
 			class: "small-text soft",
-			children: Y(`people.invited.${r}`)
+			children: K(`people.invited.${r}`)
 		}),
-		Q(e.facts.value) && n(_, {
+		Z(t.facts.value) && D(e, {
 			bare: !0,
 			small: !0,
-			"aria-label": Y("colleague.cancelWhom", { name: a }),
-			onClick: () => e.request({
+			"aria-label": K("colleague.cancelWhom", { name: a }),
+			onClick: () => t.request({
 				op: "end_consult",
-				consult: t
+				consult: n
 			}),
-			children: Y("notes.later")
+			children: K("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var rd = 10;
-function id(e) {
-	let t = D.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var cf = 10;
+function lf(e) {
+	let t = A.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function ad({ desk: e }) {
-	let t = id(e);
-	return n(x, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((r) => {
-		let i = t.filter((e) => e.queue === r), a = Y("pull.title", { queue: S(r) });
-		return n("section", {
-			"aria-label": a,
-			children: [n("h2", { children: [
-				n("b", { children: a }),
+function uf({ desk: e }) {
+	let t = lf(e);
+	return D(j, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = K("pull.title", { queue: M(n) });
+		return D("section", {
+			"aria-label": i,
+			children: [D("h2", { children: [
+				D("b", { children: i }),
 				" ",
-				i.length,
+				r.length,
 				" ",
-				i.length > 1 && n("span", { children: Y("list.longest") })
-			] }), n("ul", { children: i.slice(0, rd).map((t) => n(od, {
+				r.length > 1 && D("span", { children: K("list.longest") })
+			] }), D("ul", { children: r.slice(0, cf).map((t) => D(df, {
 				desk: e,
 				row: t
 			}, t.session)) })]
-		}, r);
+		}, n);
 	}) });
 }
-function od({ desk: e, row: { session: t, nick: r, since: i, overdue: a } }) {
-	let o = X(r);
-	return n("li", {
+function df({ desk: t, row: { session: n, nick: r, since: i, overdue: a } }) {
+	let o = q(r);
+	return D("li", {
 		class: "takeable",
-		children: [n("div", {
+		children: [D("div", {
 			class: `line brief ${a ? "hot" : ""}`,
 			children: [
-				n(sn, {}),
-				n("span", {
+				D(P, {}),
+				D("span", {
 					class: "name",
-					children: [n("b", {
+					children: [D("b", {
 						class: "cut",
 						dir: "auto",
 						children: o
-					}), a && n("span", {
+					}), a && D("span", {
 						class: "overdue",
-						children: Y("line.overdue")
+						children: K("line.overdue")
 					})]
 				}),
-				n("span", {
+				D("span", {
 					class: "time",
-					children: R(ui(i))
+					children: V(H(i))
 				})
 			]
-		}), n(_, {
+		}), D(e, {
 			bare: !0,
 			small: !0,
-			"aria-label": Y("pull.takeWhom", { name: o }),
-			disabled: e.pulling.value.has(t),
-			onClick: () => void e.pull(t),
-			children: Y("pull.take")
+			"aria-label": K("pull.takeWhom", { name: o }),
+			disabled: t.pulling.value.has(n),
+			onClick: () => void t.pull(n),
+			children: K("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var sd = ({ state: e }) => e === "signed_out";
-function cd(e, { unit: t, here: n }, r) {
+var ep = ({ state: e }) => e === "signed_out";
+function tp(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !sd(e)).map(ld),
+		...a.filter((e) => !ep(e)).map(np),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: S(e),
-				hint: Y("transfer.queue"),
+				label: M(e),
+				hint: K("transfer.queue"),
 				target: { queue: e },
-				status: Y("invite.available", { count: n }),
+				status: K("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(sd).map(ld)
+		...a.filter(ep).map(np)
 	];
 }
-function ld(e) {
-	let { agent: t, nick: n, skills: r, queues: a } = e;
+function np(e) {
+	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [i(r), a.map(S).join(", ")].filter(Boolean).join(" · "),
+		hint: [re(r), i.map(M).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: ud(e),
-		disabled: sd(e)
+		status: rp(e),
+		disabled: ep(e)
 	};
 }
-function ud({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? Y("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${Y(e === "ready" ? "own.ready" : "own.notReady")} · ${Y("invite.load", {
+function rp({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? K("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${K(e === "ready" ? "own.ready" : "own.notReady")} · ${K("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function dd(e) {
-	return e.code === "not_signed_in" ? Y("invite.notSignedIn") : e.code === "at_capacity" ? Y("invite.atCapacity") : b(e);
+function ip(e) {
+	return e.code === "not_signed_in" ? K("invite.notSignedIn") : e.code === "at_capacity" ? K("invite.atCapacity") : r(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var fd = ["consult", "conference"], pd = 50, md = 3e3;
-function hd({ one: e, onClose: t }) {
-	let r = H(""), i = H(""), a = H("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = G(dd);
-	h(() => {
-		g();
-		let e = setInterval(g, md);
+var ap = ["consult", "conference"], op = 50, sp = 3e3;
+function cp({ one: e, onClose: t }) {
+	let n = w(""), r = w(""), i = w("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = st(ip);
+	O(() => {
+		nn();
+		let e = setInterval(nn, sp);
 		return () => clearInterval(e);
 	}, []);
-	let u = e.facts.value, d = me(cd(D.value, u, z.value?.agent ?? ""), r.value).slice(0, pd), f = d.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? f[0] : void 0), m = async ({ target: n }) => {
+	let l = e.facts.value, u = tn(tp(A.value, l, z.value?.agent ?? ""), n.value).slice(0, op), d = u.filter(({ disabled: e }) => !e), f = d.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? d[0] : void 0), p = async ({ target: n }) => {
 		let r = {
-			id: P(),
+			id: lr(),
 			...n,
-			mode: a.value,
-			...o.value.trim() ? { note: o.value.trim() } : {}
+			mode: i.value,
+			...a.value.trim() ? { note: a.value.trim() } : {}
 		};
-		await l(() => C("POST /v1/sessions/{session}/consults", {
+		await c(() => ta("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
-		})) && (o.value = "", t());
+		})) && (a.value = "", t());
 	};
-	return n(mi, {
-		title: Y("invite.long"),
-		action: Y("invite.go"),
-		disabled: !p || s.value,
-		error: c.value,
-		onSubmit: () => p && void m(p),
+	return D(cn, {
+		title: K("invite.long"),
+		action: K("invite.go"),
+		disabled: !f || o.value,
+		error: s.value,
+		onSubmit: () => f && void p(f),
 		onClose: t,
 		children: [
-			n(w, {
-				label: Y("invite.find"),
+			D(F, {
+				label: K("invite.find"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => r.value = e.value
+				onInput: ({ currentTarget: e }) => n.value = e.value
 			}),
-			n("fieldset", {
+			D("fieldset", {
 				class: "options",
-				children: [n("legend", {
+				children: [D("legend", {
 					class: "unseen",
-					children: Y("invite.whom")
-				}), n("div", {
+					children: K("invite.whom")
+				}), D("div", {
 					class: "scrolls",
-					children: [d.map((e) => n(gi, {
+					children: [u.map((e) => D(on, {
 						name: "invitee",
 						value: e.value,
-						checked: e === p,
+						checked: e === f,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
-						onSelect: () => i.value = e.value,
+						onSelect: () => r.value = e.value,
 						children: e.label
-					}, e.value)), d.length === 0 && n("p", {
+					}, e.value)), u.length === 0 && D("p", {
 						class: "soft",
-						children: j("choose.none")
+						children: dr("choose.none")
 					})]
 				})]
 			}),
-			n("fieldset", {
+			D("fieldset", {
 				class: "options",
-				children: [n("legend", { children: Y("invite.mode") }), fd.map((e) => n(gi, {
+				children: [D("legend", { children: K("invite.mode") }), ap.map((e) => D(on, {
 					name: "mode",
 					value: e,
-					checked: a.value === e,
-					detail: Y(`invite.${e}Hint`, { name: U(X(u.nick)) }),
-					onSelect: () => a.value = e,
-					children: Y(`invite.${e}`)
+					checked: i.value === e,
+					detail: K(`invite.${e}Hint`, { name: I(q(l.nick)) }),
+					onSelect: () => i.value = e,
+					children: K(`invite.${e}`)
 				}, e))]
 			}),
-			n(w, {
-				label: Y("invite.note"),
+			D(F, {
+				label: K("invite.note"),
 				lines: 2,
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				value: a.value,
+				onInput: ({ currentTarget: e }) => a.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/presets.ts
-var gd = 36e5, _d = 8, ef = 720 * gd;
-function tf(e) {
-	let t = new Date(e + 2 * gd - 1).setMinutes(0, 0, 0), n = (t) => {
+var lp = 36e5, up = 8, dp = 720 * lp;
+function em(e) {
+	let t = new Date(e + 2 * lp - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(_d, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(up, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -2455,88 +1333,88 @@ function tf(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var nf = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var tm = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function rf({ one: e }) {
-	let t = e.isPending("park");
-	return n("section", {
+function nm({ one: t }) {
+	let n = t.isPending("park");
+	return D("section", {
 		class: "park",
-		"aria-label": Y("park.go"),
-		children: [n("p", {
+		"aria-label": K("park.go"),
+		children: [D("p", {
 			class: "small-text soft",
-			children: Y("park.hint")
-		}), n("div", {
+			children: K("park.hint")
+		}), D("div", {
 			class: "row",
-			children: [tf(V.value).slice(0, 2).map((r, i) => n(_, {
+			children: [em(B.value).slice(0, 2).map((r, i) => D(e, {
 				small: !0,
 				class: "grow",
-				disabled: t,
-				"aria-label": Y("park.until", { due: M(r, V.value) }),
-				onClick: () => e.park({ due: new Date(r).toISOString() }),
-				children: M(r, V.value)
-			}, i)), n(_, {
+				disabled: n,
+				"aria-label": K("park.until", { due: U(r, B.value) }),
+				onClick: () => t.park({ due: new Date(r).toISOString() }),
+				children: U(r, B.value)
+			}, i)), D(e, {
 				small: !0,
-				icon: dt,
-				iconLabel: Y("park.options"),
-				onClick: () => e.dialog.value = "park"
+				icon: rr,
+				iconLabel: K("park.options"),
+				onClick: () => t.dialog.value = "park"
 			})]
 		})]
 	});
 }
-function af({ one: e, onClose: t }) {
-	let r = F(() => ei.now(), []), i = (he(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, a = H(nf(r + i)), o = e.draft("park"), s = it.value.map(({ workbin: e }) => ({
+function rm({ one: t, onClose: n }) {
+	let r = W(() => ea.now(), []), i = (ae(t.facts.peek().service)?.park_for_s ?? 0) * 1e3, a = w(tm(r + i)), o = t.draft("park"), s = un.value.map(({ workbin: e }) => ({
 		value: e,
-		label: y(e)
+		label: sn(e)
 	}));
-	return n(mi, {
-		title: Y("park.long"),
-		action: Y("park.go"),
-		onSubmit: (n) => {
-			let [r, i] = [String(n.get("workbin") ?? ""), o.value.trim()];
-			e.park({
+	return D(cn, {
+		title: K("park.long"),
+		action: K("park.go"),
+		onSubmit: (e) => {
+			let [r, i] = [String(e.get("workbin") ?? ""), o.value.trim()];
+			t.park({
 				due: new Date(a.value).toISOString(),
-				on_due: n.get("on_due"),
+				on_due: e.get("on_due"),
 				...r ? { workbin: r } : {},
 				...i ? { note: i } : {}
-			}), t();
+			}), n();
 		},
-		onClose: t,
+		onClose: n,
 		children: [
-			n(w, {
-				label: Y("park.due"),
+			D(F, {
+				label: K("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: nf(r + 6e4),
-				max: nf(r + ef),
+				min: tm(r + 6e4),
+				max: tm(r + dp),
 				value: a.value,
 				onInput: ({ currentTarget: e }) => a.value = e.value
 			}),
-			n("div", {
+			D("div", {
 				class: "row presets",
-				children: tf(r).map((e, t) => n(_, {
+				children: em(r).map((t, n) => D(e, {
 					small: !0,
-					onClick: () => a.value = nf(e),
-					children: M(e, r)
-				}, t))
+					onClick: () => a.value = tm(t),
+					children: U(t, r)
+				}, n))
 			}),
-			s.length > 0 && n(w, {
-				label: Y("park.workbin"),
+			s.length > 0 && D(F, {
+				label: K("park.workbin"),
 				name: "workbin",
 				choices: s
 			}),
-			n(w, {
-				label: Y("park.onDue"),
+			D(F, {
+				label: K("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: Y("park.route")
+					label: K("park.route")
 				}, {
 					value: "close",
-					label: Y("park.close")
+					label: K("park.close")
 				}]
 			}),
-			n(w, {
-				label: Y("park.note"),
+			D(F, {
+				label: K("park.note"),
 				lines: 2,
 				value: o.value,
 				onInput: ({ currentTarget: e }) => o.value = e.value
@@ -2545,11 +1423,11 @@ function af({ one: e, onClose: t }) {
 	});
 }
 // src/desk/parking/Thread.tsx
-var of = 5;
-async function sf(e, t) {
+var im = 5;
+async function am(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < of && (i === 0 || r); i += 1) {
-		let i = await A("GET /v1/threads/{thread}", {
+	for (let i = 0; i < im && (i === 0 || r); i += 1) {
+		let i = await T("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -2561,180 +1439,180 @@ async function sf(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function cf({ one: e, thread: t }) {
-	let { data: r } = ra(() => sf(t, e.session), e.session);
-	return r.value?.length ? n("nav", {
+function om({ one: t, thread: n }) {
+	let { data: r } = uo(() => am(n, t.session), t.session);
+	return r.value?.length ? D("nav", {
 		class: "thread row",
-		"aria-label": Y("thread.title"),
-		children: [n("span", {
+		"aria-label": K("thread.title"),
+		children: [D("span", {
 			class: "small-text soft",
-			children: Y("thread.title")
-		}), r.value.map((t) => n(_, {
+			children: K("thread.title")
+		}), r.value.map((n) => D(e, {
 			bare: !0,
 			small: !0,
-			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
-			onClick: () => e.past.value = t,
+			"aria-current": t.past.value?.session === n.session ? "true" : void 0,
+			onClick: () => t.past.value = n,
 			children: [
-				fn(t.started),
+				ao(n.started),
 				" ",
-				pt(t.started)
+				dt(n.started)
 			]
-		}, t.session))]
+		}, n.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function lf({ desk: e, one: t, name: r, onFinish: i }) {
-	let { phase: a } = t.facts.value;
-	return a === "taking" ? n("p", {
+function sm({ desk: t, one: n, name: r, onFinish: i }) {
+	let { phase: a } = n.facts.value;
+	return a === "taking" ? D("p", {
 		class: "done",
-		children: Y("done.taking", { name: U(r) })
-	}) : a === "wrap-up" ? n("div", {
+		children: K("done.taking", { name: I(r) })
+	}) : a === "wrap-up" ? D("div", {
 		class: "done row",
-		children: [n("span", {
+		children: [D("span", {
 			class: "grow",
-			children: Y("done.file")
-		}), n(_, {
+			children: K("done.file")
+		}), D(e, {
 			primary: !0,
 			class: "fold",
 			onClick: i,
-			children: Y("finish.go")
+			children: K("finish.go")
 		})]
-	}) : n(uf, {
-		desk: e,
-		one: t
+	}) : D(cm, {
+		desk: t,
+		one: n
 	});
 }
-function uf({ desk: e, one: { session: t, facts: r } }) {
-	let { disposition: i, parked: a, nick: o } = r.value, s = e.workbins.find(t)?.unread, c = i ? Y("done.as", { result: U(T(i)) }) : Y("done.done"), l = E(null);
-	h(() => {
+function cm({ desk: t, one: { session: n, facts: r } }) {
+	let { disposition: i, parked: a, nick: o } = r.value, s = t.workbins.find(n)?.unread, c = i ? K("done.as", { result: I(y(i)) }) : K("done.done"), l = k(null);
+	O(() => {
 		document.activeElement === document.body && l.current?.querySelector("button")?.focus();
 	}, []);
-	let u = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return n("div", {
+	let u = t.conversations.value.get(t.order.value.waiting[0] ?? "");
+	return D("div", {
 		ref: l,
 		class: "done row",
 		children: [
-			n("span", {
+			D("span", {
 				class: "grow",
-				children: a ? Y("done.parked", { due: M(a.due) }) : s ? Y("workbin.wrote", { name: U(X(o)) }) : c
+				children: a ? K("done.parked", { due: U(a.due) }) : s ? K("workbin.wrote", { name: I(q(o)) }) : c
 			}),
-			u && n(_, {
+			u && D(e, {
 				primary: !0,
-				onClick: () => e.choose(u.session),
-				children: Y("done.next", { name: U(X(u.facts.value.nick)) })
+				onClick: () => t.choose(u.session),
+				children: K("done.next", { name: I(q(u.facts.value.nick)) })
 			}),
-			n(_, {
-				onClick: () => e.close(t),
-				children: Y("done.close")
+			D(e, {
+				onClick: () => t.close(n),
+				children: K("done.close")
 			}),
-			(a || s) && n(_, {
-				disabled: e.pulling.value.has(t),
-				onClick: () => void e.pull(t),
-				children: Y("workbin.resume")
+			(a || s) && D(e, {
+				disabled: t.pulling.value.has(n),
+				onClick: () => void t.pull(n),
+				children: K("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var df = (e, t) => {
+var lm = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : ht(e, t);
-		case "concluded": return e.agent === z.value?.agent ? null : ht(e, t);
-		case "disposition": return ht({
+		case "joined": return e.party.role === "customer" ? null : tr(e, t);
+		case "concluded": return e.agent === z.value?.agent ? null : tr(e, t);
+		case "disposition": return tr({
 			...e,
-			code: T(e.code)
+			code: y(e.code)
 		}, t);
-		default: return ht(e, t);
+		default: return tr(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function ff({ one: e, isServing: t }) {
-	return n(at, {
-		label: Y("more.title"),
-		icon: fr,
-		children: [t && n(_, {
+function um({ one: t, isServing: n }) {
+	return D(ie, {
+		label: K("more.title"),
+		icon: co,
+		children: [n && D(e, {
 			bare: !0,
-			onClick: () => e.model.thread.post({ op: "close" }),
-			children: Y("more.close")
-		}), n(_, {
+			onClick: () => t.model.thread.post({ op: "close" }),
+			children: K("more.close")
+		}), D(e, {
 			bare: !0,
-			onClick: () => e.leave(),
-			children: Y(t ? "more.leave" : "more.leaveCoaching")
+			onClick: () => t.leave(),
+			children: K(n ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function pf({ one: e, past: t }) {
-	return n(x, { children: [n("p", {
+function dm({ one: t, past: n }) {
+	return D(j, { children: [D("p", {
 		class: "notice quiet",
-		children: [n("span", {
+		children: [D("span", {
 			class: "grow",
-			children: Y("past.title", {
-				service: W(t.service),
-				day: ni(t.started)
+			children: K("past.title", {
+				service: R(n.service),
+				day: ro(n.started)
 			})
-		}), n(_, {
+		}), D(e, {
 			small: !0,
-			onClick: () => e.past.value = null,
-			children: Y("past.back")
+			onClick: () => t.past.value = null,
+			children: K("past.back")
 		})]
-	}), n(mf, {
-		session: t.session,
-		through: e.session
-	}, t.session)] });
+	}), D(eh, {
+		session: n.session,
+		through: t.session
+	}, n.session)] });
 }
-function mf({ session: e, through: t }) {
-	let r = H(null), i = H("");
-	return h(() => (mr(e, t).then((e) => r.value = e, (e) => i.value = e instanceof pe ? b(e.details) : String(e)), () => r.peek()?.dispose()), [e]), r.value ? n(en, {
-		model: r.value,
-		describe: df,
-		author: _n,
-		whisper: (e, t) => hr(e.event, t)
-	}) : n("p", {
+function eh({ session: e, through: t }) {
+	let n = w(null), i = w("");
+	return O(() => (ca(e, t).then((e) => n.value = e, (e) => i.value = e instanceof ia ? r(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? D(ir, {
+		model: n.value,
+		describe: lm,
+		author: ii,
+		whisper: (e, t) => da(e.event, t)
+	}) : D("p", {
 		class: "roll waits",
 		role: "status",
-		children: i.value || Y("past.loads")
+		children: i.value || K("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var hf = (e) => JSON.parse(e);
-function gf({ name: e }) {
-	return n("p", {
+var th = (e) => JSON.parse(e);
+function nh({ name: e }) {
+	return D("p", {
 		class: "row grow",
-		children: [n(an, {}), n("span", {
+		children: [D(ei, {}), D("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function _f({ file: e }) {
-	return e.value ? n("div", {
+function rh({ file: t }) {
+	return t.value ? D("div", {
 		class: "row attached",
-		children: [n(gf, { name: hf(e.value)[1] }), n(_, {
+		children: [D(nh, { name: th(t.value)[1] }), D(e, {
 			bare: !0,
 			small: !0,
-			iconLabel: Y("responses.noFile"),
-			icon: B,
-			onClick: () => e.value = ""
+			iconLabel: K("responses.noFile"),
+			icon: L,
+			onClick: () => t.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var ep = {
+var ih = {
 	choices: 5,
 	letters: 24
 };
-function tp(e, t) {
+function ah(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= ep.choices && n.every((e) => e.length <= ep.letters) ? "quick_replies" : "list",
+		type: n.length <= ih.choices && n.every((e) => e.length <= ih.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -2742,120 +1620,120 @@ function tp(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function np({ shown: e, lines: t, isOpen: r }) {
-	let i = tp(e.value, t.value);
-	return !i && !r.value ? null : n("div", {
+function oh({ shown: t, lines: n, isOpen: r }) {
+	let i = ah(t.value, n.value);
+	return !i && !r.value ? null : D("div", {
 		class: "beside",
-		children: [e.value && i ? n(c, { content: i }) : n("textarea", {
+		children: [t.value && i ? D(c, { content: i }) : D("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": Y("choices.lines"),
-			placeholder: Y("choices.lines"),
-			value: t.value,
+			"aria-label": K("choices.lines"),
+			placeholder: K("choices.lines"),
+			value: n.value,
 			ref: (e) => {
-				e && !t.peek() && e.focus();
+				e && !n.peek() && e.focus();
 			},
 			onInput: ({ currentTarget: e }) => {
-				t.value = e.value;
+				n.value = e.value;
 			}
-		}), n(_, {
+		}), D(e, {
 			bare: !0,
 			small: !0,
-			iconLabel: Y("choices.drop"),
-			icon: B,
+			iconLabel: K("choices.drop"),
+			icon: L,
 			onClick: () => {
-				e.value = "", t.value = "", r.value = !1;
+				t.value = "", n.value = "", r.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
-var rp = "responses";
-function ip({ finder: e, customer: t, onTake: r }) {
-	let i = E(null), a = e.found.value, o = e.at.value;
-	if (h(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
-	let s = a[o];
-	return n("div", {
+var sh = "responses";
+function ch({ finder: e, customer: t, onTake: n }) {
+	let r = k(null), i = e.found.value, a = e.at.value;
+	if (O(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
+	let o = i[a];
+	return D("div", {
 		class: "responses",
-		children: [n("div", {
-			id: rp,
-			ref: i,
+		children: [D("div", {
+			id: sh,
+			ref: r,
 			role: "listbox",
-			"aria-label": Y("responses.title"),
+			"aria-label": K("responses.title"),
 			class: "found",
-			children: [a.map((t, i) => n("div", {
-				id: `${rp}-${i}`,
+			children: [i.map((t, r) => D("div", {
+				id: `${sh}-${r}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": i === o,
-				onPointerMove: () => e.at.value = i,
+				"aria-selected": r === a,
+				onPointerMove: () => e.at.value = r,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: r,
-				children: [n("b", {
+				onClick: n,
+				children: [D("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), n("span", {
+				}), D("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && n("p", {
+			}, t.name)), !i.length && D("p", {
 				class: "soft",
-				children: Y("responses.none")
+				children: K("responses.none")
 			})]
-		}), s && n(ap, {
-			one: s,
+		}), o && D(lh, {
+			one: o,
 			customer: t
 		})]
 	});
 }
-function ap({ one: { text: e, content: t, file: r }, customer: i }) {
-	return n("div", {
+function lh({ one: { text: e, content: t, file: n }, customer: r }) {
+	return D("div", {
 		class: "preview",
 		children: [
-			n("p", {
+			D("p", {
 				class: "small-text soft",
-				children: Y("responses.seen", { name: i })
+				children: K("responses.seen", { name: r })
 			}),
-			n("div", {
+			D("div", {
 				class: "message mine last",
-				children: n("div", {
+				children: D("div", {
 					class: "what",
 					children: [
-						n(nr, {
-							text: t ? tr(e, t) : e,
+						D(li, {
+							text: t ? oi(e, t) : e,
 							markdown: !0
 						}),
-						t && n(c, { content: t }),
-						r && n(gf, { name: r })
+						t && D(c, { content: t }),
+						n && D(nh, { name: n })
 					]
 				})
 			}),
-			n("p", {
+			D("p", {
 				class: "small-text soft how",
 				children: [
-					n("kbd", { children: "↑" }),
+					D("kbd", { children: "↑" }),
 					" ",
-					n("kbd", { children: "↓" }),
+					D("kbd", { children: "↓" }),
 					" ",
-					Y("commands.choose"),
+					K("commands.choose"),
 					" ",
-					n("kbd", { children: "Enter" }),
+					D("kbd", { children: "Enter" }),
 					" ",
-					Y("responses.take")
+					K("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var op = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sp = (e, t) => e.replace(/\/[^\n/]*$/, () => t), cp = class {
+var uh = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, dh = (e, t) => e.replace(/\/[^\n/]*$/, () => t), eg = class {
 	constructor(e) {
-		N(this, "found", t(null)), N(this, "at", t(0)), N(this, "session", void 0), N(this, "typed", null), N(this, "answer", Promise.resolve()), this.session = e;
+		N(this, "found", E(null)), N(this, "at", E(0)), N(this, "session", void 0), N(this, "typed", null), N(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -2868,7 +1746,7 @@ var op = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sp = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await A("GET /v1/responses", { query: {
+		let { responses: t } = await T("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -2876,20 +1754,20 @@ var op = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sp = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function lp(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = F(() => new cp(e), [e]), o = i ? op(t.value) : null;
-	return h(() => a.look(o), [a, o]), F(() => {
+function tg(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = W(() => new eg(e), [e]), o = i ? uh(t.value) : null;
+	return O(() => a.look(o), [a, o]), W(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(op(t.peek()));
+			e = !0, a.look(uh(t.peek()));
 			let i = await a.take();
-			i && (t.value = sp(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = dh(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || op(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || uh(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
@@ -2909,141 +1787,141 @@ function lp(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function up({ desk: e, one: t, name: r }) {
-	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = U(r), l = H(!1), u = t.draft(o), [d, f, p] = [
-		t.draft("content"),
-		t.draft("choices"),
-		t.draft("file")
-	], { finder: m, take: h, onKey: g } = lp(t.session, {
-		text: u,
-		shown: d,
-		file: p,
+function ng({ desk: t, one: n, name: r }) {
+	let { audience: i } = n.facts.value, a = i !== "all", o = a ? "staff" : n.to.value, s = o === "staff", c = I(r), l = w(!1), d = n.draft(o), [p, m, h] = [
+		n.draft("content"),
+		n.draft("choices"),
+		n.draft("file")
+	], { finder: g, take: _, onKey: v } = tg(n.session, {
+		text: d,
+		shown: p,
+		file: h,
 		isOn: !s
-	}), v = m.found.value, y = t.canPark && !s, b = E(!1), S = () => {
-		b.current = !0, document.querySelector("#write")?.form?.requestSubmit(), b.current = !1;
+	}), y = g.found.value, b = n.canPark && !s, x = k(!1), te = () => {
+		x.current = !0, document.querySelector("#write")?.form?.requestSubmit(), x.current = !1;
 	};
-	return de(() => {
-		a && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [a, u.value]), n("div", {
+	return ee(() => {
+		a && (n.to.value = n.draft("staff").value ? "staff" : "all");
+	}, [a, d.value]), D("div", {
 		class: "writes",
-		children: [v && n(ip, {
-			finder: m,
+		children: [y && D(ch, {
+			finder: g,
 			customer: c,
-			onTake: () => void h()
-		}), n(ue, {
+			onTake: () => void _()
+		}), D(rt, {
 			id: "write",
 			class: s ? "whispers" : "",
-			draft: u,
-			onKey: (e) => g(e) ? !0 : !y || e.isComposing || nc(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), S(), !0),
-			list: v?.length ? {
-				id: rp,
-				row: `${rp}-${m.at.value}`
+			draft: d,
+			onKey: (e) => v(e) ? !0 : !b || e.isComposing || nc(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), te(), !0),
+			list: y?.length ? {
+				id: sh,
+				row: `${sh}-${g.at.value}`
 			} : void 0,
-			focus: e.wantsToWrite,
-			hint: s ? Y("write.whisperHint", { name: c }) : ii("write.hint"),
+			focus: t.wantsToWrite,
+			hint: s ? K("write.whisperHint", { name: c }) : f("write.hint"),
 			onSend: (e) => {
-				t.fresh.value = void 0;
-				let n = s ? void 0 : tp(d.value, f.value), r = t.model.send(function(e, t) {
-					return !t || !["quick_replies", "list"].includes(t.type) || tr(e, t) !== e ? e : `${e}
-${ie(t.items.map(({ title: e = "" }) => e))}`;
-				}(e, n), {
+				n.fresh.value = void 0;
+				let t = s ? void 0 : ah(p.value, m.value), r = n.model.send(function(e, t) {
+					return !t || !["quick_replies", "list"].includes(t.type) || oi(e, t) !== e ? e : `${e}
+${ce(t.items.map(({ title: e = "" }) => e))}`;
+				}(e, t), {
 					audience: o,
-					...n ? { content: n } : {}
+					...t ? { content: t } : {}
 				});
-				s || (p.value && t.model.files?.addFromResponse(...hf(p.value)), b.current && t.parkAfter(r), p.value = "", d.value = "", f.value = "", l.value = !1);
+				s || (h.value && n.model.files?.addFromResponse(...th(h.value)), x.current && n.parkAfter(r), h.value = "", p.value = "", m.value = "", l.value = !1);
 			},
-			onTyping: (n) => {
-				s || e.socket.send({
+			onTyping: (e) => {
+				s || t.socket.send({
 					op: "typing",
-					session: t.session,
-					on: n
+					session: n.session,
+					on: e
 				});
 			},
-			before: n("div", {
+			before: D("div", {
 				class: "row",
 				children: [
-					n("fieldset", {
+					D("fieldset", {
 						class: "switch",
 						children: [
-							n("legend", {
+							D("legend", {
 								class: "unseen",
-								children: Y("write.to")
+								children: K("write.to")
 							}),
-							!a && n(dp, {
-								one: t,
+							!a && D(rg, {
+								one: n,
 								to: "all",
-								label: Y("write.toCustomer", { name: c })
+								label: K("write.toCustomer", { name: c })
 							}),
-							n(dp, {
-								one: t,
+							D(rg, {
+								one: n,
 								to: "staff",
-								label: Y("write.toColleagues"),
+								label: K("write.toColleagues"),
 								isOnly: a
 							})
 						]
 					}),
-					n("span", { class: "grow" }),
-					s && n("span", {
+					D("span", { class: "grow" }),
+					s && D("span", {
 						class: "small-text soft cut",
-						children: Y("write.unseen", { name: c })
+						children: K("write.unseen", { name: c })
 					})
 				]
 			}),
-			after: n(x, { children: [
-				!s && n(np, {
-					shown: d,
-					lines: f,
+			after: D(j, { children: [
+				!s && D(oh, {
+					shown: p,
+					lines: m,
 					isOpen: l
 				}),
-				!s && n(_f, { file: p }),
-				n("div", {
+				!s && D(rh, { file: h }),
+				D("div", {
 					class: "row",
 					children: [
-						n(oi, {
-							model: t.model,
+						D(io, {
+							model: n.model,
 							audience: o,
 							low: !0
 						}),
-						!s && n(x, { children: [n(_, {
+						!s && D(j, { children: [D(e, {
 							bare: !0,
 							small: !0,
-							icon: nn,
+							icon: nt,
 							onClick: () => {
-								v || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+								y || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 							},
-							children: Y("responses.open")
-						}), n(_, {
+							children: K("responses.open")
+						}), D(e, {
 							bare: !0,
 							small: !0,
-							iconLabel: Y("choices.open"),
-							icon: on,
+							iconLabel: K("choices.open"),
+							icon: lo,
 							"aria-pressed": l.value,
 							onClick: () => l.value = !l.value
 						})] }),
-						n("span", {
+						D("span", {
 							class: "grow small-text soft cut key-hint",
-							children: !a && !y && Y(s ? "write.back" : "write.how", { key: Z("whisper") })
+							children: !a && !b && K(s ? "write.back" : "write.how", { key: Y("whisper") })
 						}),
-						y && n(_, {
+						b && D(e, {
 							bare: !0,
 							small: !0,
 							class: "send-and-park",
-							title: Z("sendAndPark"),
-							onClick: S,
-							children: n("span", {
+							title: Y("sendAndPark"),
+							onClick: te,
+							children: D("span", {
 								class: "cut",
-								children: Y("park.send")
+								children: K("park.send")
 							})
 						}),
-						n(_, {
+						D(e, {
 							type: "submit",
 							primary: !0,
 							small: !0,
 							class: "send",
 							children: [
-								s ? Y("write.whisper") : ii("write.send"),
+								s ? K("write.whisper") : f("write.send"),
 								" ",
-								n(fi, { mirror: !0 })
+								D(u, { mirror: !0 })
 							]
 						})
 					]
@@ -3052,24 +1930,24 @@ ${ie(t.items.map(({ title: e = "" }) => e))}`;
 		})]
 	});
 }
-function dp({ one: e, to: t, label: r, isOnly: i }) {
-	return n("label", { children: [
-		n("input", {
+function rg({ one: e, to: t, label: n, isOnly: r }) {
+	return D("label", { children: [
+		D("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
-			checked: i || e.to.value === t,
+			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && n(_r, { size: "small" }),
-		n("span", {
+		t === "staff" && D(ri, { size: "small" }),
+		D("span", {
 			class: "cut",
-			children: r
+			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var fp = {
+var ig = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -3080,348 +1958,348 @@ var fp = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, pp = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? dd(e) : b(e), mp = "conversation-tags";
-function hp({ desk: e, one: t, onList: r, onPerson: i }) {
-	let { model: o } = t, { nick: c, service: l, queue: u, phase: d, invitedAs: f, thread: p } = t.facts.value, m = X(c), h = Q(t.facts.value), g = () => t.dialog.value = null, v = e.order.value.waiting.length, y = [l && W(l), u && S(u)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return n("section", {
+}, ag = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ip(e) : r(e), og = "conversation-tags";
+function sg({ desk: t, one: n, onList: r, onPerson: i }) {
+	let { model: a } = n, { nick: s, service: c, queue: l, phase: u, invitedAs: d, thread: f } = n.facts.value, p = q(s), m = Z(n.facts.value), h = () => n.dialog.value = null, g = t.order.value.waiting.length, _ = [c && R(c), l && M(l)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return D("section", {
 		class: "sheet",
-		"aria-label": Y("sheet.title", { name: m }),
+		"aria-label": K("sheet.title", { name: p }),
 		children: [
-			n("header", { children: [
-				n(_, {
+			D("header", { children: [
+				r && D(e, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": Y("sheet.back", { count: v }),
+					"aria-label": K("sheet.back", { count: g }),
 					onClick: r,
 					children: [
-						n(mt, { class: "back-arrow" }),
+						D(en, { class: "back-arrow" }),
 						" ",
-						v || ""
+						g || ""
 					]
 				}),
-				n("h2", {
+				D("h2", {
 					class: "cut",
 					dir: "auto",
-					children: m
+					children: p
 				}),
-				n("span", {
+				D("span", {
 					class: "soft cut grow",
-					children: y.join(", ")
+					children: _.join(", ")
 				}),
-				h && k() && n(_, {
+				m && x() && D(e, {
 					bare: !0,
 					small: !0,
-					icon: pr,
-					title: Y("invite.long"),
-					onClick: () => t.dialog.value = "invite",
-					children: n("span", {
+					icon: eo,
+					title: K("invite.long"),
+					onClick: () => n.dialog.value = "invite",
+					children: D("span", {
 						class: "word extra",
-						children: Y("invite.go")
+						children: K("invite.go")
 					})
 				}),
-				h && n(hu, { one: t }),
-				t.canPark && n(_, {
+				m && D(tf, { one: n }),
+				n.canPark && D(e, {
 					bare: !0,
 					small: !0,
-					icon: s,
-					title: Y("park.long"),
-					onClick: () => t.dialog.value = "park",
-					children: n("span", {
+					icon: ci,
+					title: K("park.long"),
+					onClick: () => n.dialog.value = "park",
+					children: D("span", {
 						class: "word extra",
-						children: Y("park.go")
+						children: K("park.go")
 					})
 				}),
-				d === "open" && f && n(_, {
+				u === "open" && d && D(e, {
 					small: !0,
-					onClick: () => t.leave(),
-					children: Y(`colleague.leave.${f}`)
+					onClick: () => n.leave(),
+					children: K(`colleague.leave.${d}`)
 				}),
-				d === "open" && !f && n(ff, {
-					one: t,
-					isServing: h
+				u === "open" && !d && D(um, {
+					one: n,
+					isServing: m
 				}),
-				n(_, {
+				D(e, {
 					small: !0,
 					class: "fold",
-					icon: si,
+					icon: le,
 					onClick: i,
-					children: Y("person.title")
+					children: K("person.title")
 				})
 			] }),
-			n(gp, { one: t }),
-			p && n(cf, {
-				one: t,
-				thread: p
+			D(cg, { one: n }),
+			f && D(om, {
+				one: n,
+				thread: f
 			}),
-			t.past.value ? n(pf, {
-				one: t,
-				past: t.past.value
-			}) : n(en, {
-				model: o,
-				describe: df,
-				author: _n,
-				whisper: (e, t) => hr(e.event, t),
-				original: ur,
-				unread: t.fresh.value,
+			n.past.value ? D(dm, {
+				one: n,
+				past: n.past.value
+			}) : D(ir, {
+				model: a,
+				describe: lm,
+				author: ii,
+				whisper: (e, t) => da(e.event, t),
+				original: ra,
+				unread: n.fresh.value,
 				children: [
-					n(ci, { model: o }),
-					n(ge, {
-						model: o,
-						explain: pp,
-						describeWrite: ({ frame: e }) => fp[e.op] ? Y(fp[e.op]) : e.op,
-						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => n(em, {
-							one: t,
+					D(so, { model: a }),
+					D(ct, {
+						model: a,
+						explain: ag,
+						describeWrite: ({ frame: e }) => ig[e.op] ? K(ig[e.op]) : e.op,
+						onEdit: (e, t) => n.writeAgain(e, t),
+						actions: (e) => D(ug, {
+							one: n,
 							entry: e
 						})
 					}),
-					n(a, { model: o })
+					D(o, { model: a })
 				]
 			}),
-			n(tm, { one: t }),
-			d === "open" ? n(up, {
-				desk: e,
-				one: t,
-				name: m
-			}) : n(lf, {
-				desk: e,
-				one: t,
-				name: m,
+			D(dg, { one: n }),
+			u === "open" ? D(ng, {
+				desk: t,
+				one: n,
+				name: p
+			}) : D(sm, {
+				desk: t,
+				one: n,
+				name: p,
 				onFinish: i
 			}),
-			h && t.dialog.value === "invite" && n(hd, {
-				one: t,
-				onClose: g
+			m && n.dialog.value === "invite" && D(cp, {
+				one: n,
+				onClose: h
 			}),
-			h && t.dialog.value === "park" && n(af, {
-				one: t,
-				onClose: g
+			m && n.dialog.value === "park" && D(rm, {
+				one: n,
+				onClose: h
 			})
 		]
 	});
 }
-function gp({ one: e }) {
-	let { tags: t, unit: r, phase: i } = e.facts.value, a = i === "open" || i === "wrap-up";
-	return n(ea, {
-		id: mp,
-		label: Y("tags.title"),
-		addLabel: Y("tags.add"),
+function cg({ one: e }) {
+	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
+	return D(rn, {
+		id: og,
+		label: K("tags.title"),
+		addLabel: K("tags.add"),
 		tags: t,
-		available: oe(r),
-		onChange: a ? (t) => e.request({
+		available: a(n),
+		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var _p = [
+var lg = [
 	410,
 	413,
 	422
 ];
-function em({ one: e, entry: t }) {
-	let { state: r, tried: i, frame: a, refusal: o } = t;
-	return a.op === "send" ? r === "refused" && !_p.includes(o?.status ?? 0) ? n(_, {
+function ug({ one: t, entry: n }) {
+	let { state: r, tried: i, frame: a, refusal: o } = n;
+	return a.op === "send" ? r === "refused" && !lg.includes(o?.status ?? 0) ? D(e, {
 		small: !0,
-		onClick: () => e.model.resend(t),
-		children: Y("pending.again")
-	}) : r !== "sending" || i ? null : n(_, {
+		onClick: () => t.model.resend(n),
+		children: K("pending.again")
+	}) : r !== "sending" || i ? null : D(e, {
 		bare: !0,
 		small: !0,
-		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: Y("pending.back")
+		onClick: () => t.writeAgain(t.model.withdraw(n), n),
+		children: K("pending.back")
 	}) : null;
 }
-function tm({ one: e }) {
-	let { closesAt: t, phase: r, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - V.value) / 1e3) : 0;
-	return dn.value ? r === "open" ? cc(e.facts.value) ? n("p", {
+function dg({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - B.value) / 1e3) : 0;
+	return ur.value ? n === "open" ? sc(e.facts.value) ? D("p", {
 		class: "notice overdue",
-		children: [n(u, {}), Y("sheet.overdue", { name: U(X(o)) })]
-	}) : t ? n("p", {
+		children: [D(g, {}), K("sheet.overdue", { name: I(q(a)) })]
+	}) : t ? D("p", {
 		class: "notice",
-		children: Y("sheet.closes", { time: R(s) })
-	}) : i.get(a)?.away ? n("p", {
+		children: K("sheet.closes", { time: V(o) })
+	}) : r.get(i)?.away ? D("p", {
 		class: "notice quiet",
-		children: [n(_r, {}), Y("sheet.away", { name: U(X(o)) })]
-	}) : null : null : n("p", {
+		children: [D(ri, {}), K("sheet.away", { name: I(q(a)) })]
+	}) : null : null : D("p", {
 		class: "notice",
 		role: "status",
-		children: [n(sr, {}), n("span", { children: [
-			n("b", { children: Y("lost.since", { time: ar(mn.value) }) }),
+		children: [D(lt, {}), D("span", { children: [
+			D("b", { children: K("lost.since", { time: er(ti.value) }) }),
 			" ",
-			Y("lost.writeOn")
+			K("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function nm(e) {
-	let { value: t } = e.facts, n = Q(t) && k(), r = (t.phase === "open" || t.phase === "wrap-up") && oe(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function e_(e) {
+	let { value: t } = e.facts, n = Z(t) && x(), r = (t.phase === "open" || t.phase === "wrap-up") && a(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: Y("invite.long"),
-			icon: pr,
+			label: K("invite.long"),
+			icon: eo,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: Y("park.long"),
-			icon: s,
+			label: K("park.long"),
+			icon: ci,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: Y("tags.add"),
-			icon: li,
+			label: K("tags.add"),
+			icon: ui,
 			key: "tag",
-			run: () => v("conversation-tags")
+			run: () => sa("conversation-tags")
 		},
-		...i.flatMap((t) => ed(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => af(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: gn
+			icon: s
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function rm(e) {
+function t_(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: Y(t, { name: X(i) }),
+		label: K(t, { name: q(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", s)), ...id(e).map(n("pull.takeWhom", sn))];
+	return [...t.map(n("workbin.resumeWhom", ci)), ...lf(e).map(n("pull.takeWhom", P))];
 }
 // src/desk/commands/commands.ts
-var im = () => document.getElementById("write")?.focus();
-function am(e, t) {
+var n_ = () => document.getElementById("write")?.focus();
+function r_(e, t) {
 	return [
-		...om(e, t),
-		...sm(e, t),
-		...cm(e),
-		...rm(e)
+		...i_(e, t),
+		...a_(e, t),
+		...o_(e),
+		...t_(e)
 	];
 }
-function om(e, t) {
-	let { value: n } = e.current;
-	if (!n) return [];
-	let { phase: r } = n.facts.value, i = Q(n.facts.value);
+function i_(e, t) {
+	let { value: r } = e.current;
+	if (!r) return [];
+	let { phase: i } = r.facts.value, a = Z(r.facts.value);
 	return [
-		i && {
+		a && {
 			group: "here",
-			label: Y("transfer.long"),
-			icon: _e,
+			label: K("transfer.long"),
+			icon: n,
 			key: "transfer",
-			run: () => v("transfer")
+			run: () => sa("transfer")
 		},
-		i && {
+		a && {
 			group: "here",
-			label: Y("write.toColleagues"),
-			icon: _r,
+			label: K("write.toColleagues"),
+			icon: ri,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), im();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), n_();
 			}(e)
 		},
-		(i || r === "wrap-up") && {
+		(a || i === "wrap-up") && {
 			group: "here",
-			label: Y("finish.long"),
-			icon: fe,
+			label: K("finish.long"),
+			icon: aa,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${gu} [name="disposition"]`), n = document.getElementById(gu)?.contains(document.activeElement);
-				n ? document.querySelector(`#${gu}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${nf} [name="disposition"]`), n = document.getElementById(nf)?.contains(document.activeElement);
+				n ? document.querySelector(`#${nf}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...nm(n),
-		i && {
+		...e_(r),
+		a && {
 			group: "here",
-			label: Y("more.close"),
-			icon: B,
-			run: () => n.model.thread.post({ op: "close" })
+			label: K("more.close"),
+			icon: L,
+			run: () => r.model.thread.post({ op: "close" })
 		},
-		r === "open" && {
+		i === "open" && {
 			group: "here",
-			label: Y(i ? "more.leave" : "more.leaveCoaching"),
-			icon: ee,
-			run: () => n.leave()
+			label: K(a ? "more.leave" : "more.leaveCoaching"),
+			icon: na,
+			run: () => r.leave()
 		},
 		{
 			group: "here",
-			label: Y("person.long"),
-			icon: si,
+			label: K("person.long"),
+			icon: le,
 			key: "person",
 			run: () => t.showPerson()
 		},
-		r === "done" && {
+		i === "done" && {
 			group: "here",
-			label: Y("done.close"),
-			icon: B,
-			run: () => e.close(n.session)
+			label: K("done.close"),
+			icon: L,
+			run: () => e.close(r.session)
 		}
 	].filter((e) => e !== !1);
 }
-function sm(e, t) {
-	let [n] = e.offers.value, r = X(n?.nick);
+function a_(e, t) {
+	let [n] = e.offers.value, r = q(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: Y("offer.acceptWhom", { name: r }),
-			icon: fe,
+			label: K("offer.acceptWhom", { name: r }),
+			icon: aa,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: Y("offer.declineWhom", { name: r }),
-			icon: B,
+			label: K("offer.declineWhom", { name: r }),
+			icon: L,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: Y("own.toggle"),
-			icon: sn,
+			label: K("own.toggle"),
+			icon: P,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...su().map((t) => ({
+		...ad().map((t) => ({
 			group: "self",
-			label: `${Y("own.notReady")}: ${ou(t)}`,
-			icon: sn,
+			label: `${K("own.notReady")}: ${id(t)}`,
+			icon: P,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(eu).filter((e) => e !== tu.value).map((e) => ({
+		...Object.keys(du).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: Y(`sound.${e}`),
-			icon: lt,
+			label: K(`sound.${e}`),
+			icon: ua,
 			run: () => function(e) {
-				tu.value = e, _l.set("loudness", e), dl(eu[e]);
+				$.value = e, uu.set("loudness", e), iu(du[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: Y("keys.title"),
-			icon: on,
+			label: K("keys.title"),
+			icon: lo,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: Y("own.signOut"),
-			icon: fi,
-			run: () => void ut()
+			label: K("own.signOut"),
+			icon: u,
+			run: () => void la()
 		}
 	].filter((e) => e !== !1);
 }
-function cm(e) {
+function o_(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -3429,44 +2307,44 @@ function cm(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${X(n)}${i}`,
-			icon: le,
+			label: `${q(n)}${i}`,
+			icon: ne,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: Y("keys.next"),
-			icon: lr,
+			label: K("keys.next"),
+			icon: no,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: Y("keys.previous"),
-			icon: nt,
+			label: K("keys.previous"),
+			icon: et,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function lm({ name: e, nth: t }, n, r) {
+function s_({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: im,
-		part: um
+		write: n_,
+		part: c_
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = am(n, r).find(({ key: t }) => t === e);
+	let a = r_(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function um() {
+function c_() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -3476,7 +2354,7 @@ function um() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var dm = {
+var l_ = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -3496,12 +2374,12 @@ var dm = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function fm(e) {
-	return e === "park" || e === "sendAndPark" ? D.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? oe().length > 0 : e !== "invite" || k();
+function u_(e) {
+	return e === "park" || e === "sendAndPark" ? A.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? a().length > 0 : e !== "invite" || x();
 }
-function pm({ onClose: e }) {
-	let t = H(null), r = H(""), i = (e, n) => {
-		if (t.value !== n || [
+function d_({ onClose: t }) {
+	let n = w(null), r = w(""), i = (e, t) => {
+		if (n.value !== t || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -3510,275 +2388,596 @@ function pm({ onClose: e }) {
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
 		let i = e.key === "Escape" ? null : tc(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		r.value = a && _s(n, i) ? "" : Y(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		r.value = a && ds(t, i) ? "" : K(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), n.value = null;
 	};
-	return n(rt, {
-		label: Y("keys.title"),
+	return D(ln, {
+		label: K("keys.title"),
 		class: "key-list",
-		onClose: e,
+		onClose: t,
 		children: [
-			n("h2", { children: Y("keys.title") }),
-			n("dl", { children: Object.keys(ps).filter(fm).map((e) => n("div", { children: [n("dt", { children: Y(dm[e]) }), n("dd", { children: ms.includes(e) ? n("kbd", { children: Z(e) }) : n("button", {
+			D("h2", { children: K("keys.title") }),
+			D("dl", { children: Object.keys(J).filter(u_).map((e) => D("div", { children: [D("dt", { children: K(l_[e]) }), D("dd", { children: cs.includes(e) ? D("kbd", { children: Y(e) }) : D("button", {
 				type: "button",
-				"aria-label": Y("keys.change", {
-					command: Y(dm[e]),
-					key: Z(e)
+				"aria-label": K("keys.change", {
+					command: K(l_[e]),
+					key: Y(e)
 				}),
-				onClick: () => t.value = e,
+				onClick: () => n.value = e,
 				onKeyDown: (t) => i(t, e),
-				onBlur: () => t.value = null,
-				children: n("kbd", { children: t.value === e ? Y("keys.press") : Z(e) })
+				onBlur: () => n.value = null,
+				children: D("kbd", { children: n.value === e ? K("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			n("p", {
+			D("p", {
 				class: "trouble",
 				role: "alert",
 				children: r.value
 			}),
-			n("div", {
+			D("div", {
 				class: "row",
-				children: [n("span", {
+				children: [D("span", {
 					class: "grow small-text soft",
-					children: Y("keys.how")
-				}), n(_, {
-					onClick: e,
-					children: Y("keys.close")
+					children: K("keys.how")
+				}), D(e, {
+					onClick: t,
+					children: K("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var mm = [
+var e1 = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], hm = {
+], t1 = {
 	all: 8,
 	found: 12
 };
-function gm(e, t) {
-	let n = r(t).split(/\s+/).filter(Boolean);
+function n1(e, t) {
+	let n = _(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = r(e).split(/[^\p{L}\p{N}]+/u);
+		let t = _(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function _m({ all: e, customer: t, onContact: r, onClose: i }) {
-	let a = H(""), o = H(0), s = E(null), { contacts: c } = no(k() ? a.value : ""), l = c.map((e) => ({
+function r1({ all: e, customer: t, onContact: n, onClose: r }) {
+	let i = w(""), a = w(0), o = k(null), { contacts: c } = is(x() ? i.value : ""), l = c.map((e) => ({
 		group: "contacts",
-		label: J(e),
-		detail: aa(e),
-		icon: gn,
-		run: () => r(e)
-	})), u = [...gm(e, a.value), ...l], d = Y(k() ? "commands.findContacts" : "commands.find"), f = mm.map((e) => ({
+		label: ts(e),
+		detail: os(e),
+		icon: s,
+		run: () => n(e)
+	})), u = [...n1(e, i.value), ...l], d = K(x() ? "commands.findContacts" : "commands.find"), f = e1.map((e) => ({
 		group: e,
-		rows: u.filter((t) => t.group === e).slice(0, a.value ? hm.found : hm.all)
-	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
-		e && (i(), setTimeout(e.run));
+		rows: u.filter((t) => t.group === e).slice(0, i.value ? t1.found : t1.all)
+	})).filter(({ rows: e }) => e.length), m = f.flatMap((e) => e.rows), h = (e) => {
+		e && (r(), setTimeout(e.run));
 	};
-	return h(() => s.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), n(rt, {
-		label: Y("commands.title"),
+	return O(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), D(ln, {
+		label: K("commands.title"),
 		class: "palette",
-		onClose: i,
+		onClose: r,
 		children: [
-			n("div", {
+			D("div", {
 				class: "ask",
 				children: [
-					n(ai, {}),
-					n("input", {
+					D(p, {}),
+					D("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": p.length ? `command-${o.value}` : void 0,
+						"aria-activedescendant": m.length ? `command-${a.value}` : void 0,
 						"aria-label": d,
 						placeholder: d,
 						onInput: ({ currentTarget: e }) => {
-							a.value = e.value, o.value = 0;
+							i.value = e.value, a.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) o.value = (o.value + t + p.length) % Math.max(1, p.length);
-							else if (e.key === "Enter" && !e.isComposing) m(p[o.value]);
+							if (t) a.value = (a.value + t + m.length) % Math.max(1, m.length);
+							else if (e.key === "Enter" && !e.isComposing) h(m[a.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					n("kbd", { children: "Esc" })
+					D("kbd", { children: "Esc" })
 				]
 			}),
-			n("div", {
+			D("div", {
 				id: "commands",
-				ref: s,
+				ref: o,
 				role: "listbox",
-				"aria-label": Y("commands.title"),
+				"aria-label": K("commands.title"),
 				class: "found",
-				children: [f.map(({ group: e, rows: r }) => n("div", {
+				children: [f.map(({ group: e, rows: n }) => D("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [n("p", {
+					children: [D("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? Y("commands.here", { name: t }) : Y(`commands.${e}`)
-					}), r.map((e) => {
-						let t = p.indexOf(e), { icon: r, key: i, label: a, detail: s } = e;
-						return n("div", {
+						children: e === "here" ? K("commands.here", { name: t }) : K(`commands.${e}`)
+					}), n.map((e) => {
+						let t = m.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
+						return D("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === o.value,
-							onPointerMove: () => o.value = t,
-							onClick: () => m(e),
+							"aria-selected": t === a.value,
+							onPointerMove: () => a.value = t,
+							onClick: () => h(e),
 							children: [
-								n(r, {}),
-								n("span", {
+								D(n, {}),
+								D("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
-										a,
+										i,
 										" ",
-										s && n("span", {
+										o && D("span", {
 											class: "soft small-text",
-											children: s
+											children: o
 										})
 									]
 								}),
-								i && n("kbd", { children: Z(i) })
+								r && D("kbd", { children: Y(r) })
 							]
 						}, t);
 					})]
-				}, e)), p.length === 0 && n("p", {
+				}, e)), m.length === 0 && D("p", {
 					class: "group",
-					children: Y("commands.none")
+					children: K("commands.none")
 				})]
 			}),
-			n("p", {
+			D("p", {
 				class: "how",
-				children: [n("span", { children: [
-					n("kbd", { children: "↑" }),
+				children: [D("span", { children: [
+					D("kbd", { children: "↑" }),
 					" ",
-					n("kbd", { children: "↓" }),
+					D("kbd", { children: "↓" }),
 					" ",
-					Y("commands.choose")
-				] }), n("span", { children: [
-					n("kbd", { children: "Enter" }),
+					K("commands.choose")
+				] }), D("span", { children: [
+					D("kbd", { children: "Enter" }),
 					" ",
-					Y("commands.do")
+					K("commands.do")
 				] })]
 			})
 		]
 	});
 }
+// src/desk/sheet/Trouble.tsx
+function i1({ desk: t }) {
+	return t.trouble.value ? D("p", {
+		class: "toast",
+		role: "alert",
+		children: [t.trouble.value, D(e, {
+			bare: !0,
+			small: !0,
+			icon: L,
+			iconLabel: K("trouble.close"),
+			onClick: () => t.trouble.value = ""
+		})]
+	}) : null;
+}
+// src/desk/side/Person.tsx
+function a1({ one: e }) {
+	let { nick: t, contact: n, data: r } = e.facts.value, i = q(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return D("section", {
+		class: "contact-section",
+		children: [D("div", {
+			class: "row who",
+			children: [D(ot, {
+				name: i,
+				class: "big"
+			}), D("div", {
+				class: "grow",
+				children: [D("h2", {
+					dir: "auto",
+					children: i
+				}), D(o1, { facts: e.facts.value })]
+			})]
+		}), D("dl", {
+			class: "facts",
+			children: [...a, ...Object.entries(r)].map(([e, t]) => D(as, {
+				name: e,
+				value: t
+			}, e))
+		})]
+	});
+}
+function o1({ facts: { identity: e, link: t } }) {
+	let n = e !== "" || t?.verified;
+	return D("p", {
+		class: "small-text soft row",
+		children: [n ? D(at, {
+			size: "small",
+			class: "proved"
+		}) : D(le, { size: "small" }), D("span", {
+			class: "cut",
+			children: e ? K("person.proved", { identity: I(e) }) : K(n ? "person.verified" : "person.said")
+		})]
+	});
+}
+// src/desk/side/Contact.tsx
+function s1({ one: e }) {
+	let { link: t, nick: n, unit: r, contact: i, data: a, phase: o } = e.facts.value, { session: s } = e, c = es(t?.contact_id ?? s, s, t?.seq), l = t?.previous;
+	return D(rs, {
+		contact: c,
+		conversation: {
+			session: s,
+			name: q(n),
+			unit: r,
+			attributes: i,
+			revision: JSON.stringify([
+				t?.seq,
+				c.profile.data.value?.version,
+				a
+			])
+		},
+		status: D(o1, { facts: e.facts.value }),
+		readOnly: o === "done",
+		selected: e.past.value?.session,
+		onOpen: (t) => e.past.value = t,
+		children: [Object.entries(a).map(([e, t]) => D(as, {
+			name: e,
+			value: t
+		}, e)), l && D(ns, {
+			label: K("person.previous"),
+			children: [
+				G(l.agent),
+				", ",
+				ao(l.at)
+			]
+		})]
+	});
+}
+// src/desk/state/past.ts
+var c1 = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function l1(e, t) {
+	let { records: n } = await T("GET /v1/records", { query: {
+		through: e,
+		limit: 50
+	} });
+	return n.filter((n) => n.session !== e && c1(t, n));
+}
+// src/desk/side/Earlier.tsx
+var u1 = 5;
+function d1({ one: t }) {
+	let n = w([]), r = w(!1), { session: i } = t;
+	if (de(() => {
+		let { contact: e, identity: r } = t.facts.value;
+		!A.value || !r && Object.keys(e).every((e) => e === "name") || n.peek().length || l1(i, {
+			contact: e,
+			identity: r
+		}).then((e) => {
+			n.value = e;
+		}).catch(() => {});
+	}), n.value.length === 0) return null;
+	let a = r.value ? n.value : n.value.slice(0, u1);
+	return D("section", { children: [
+		D("h2", { children: [
+			K("earlier.title"),
+			" ",
+			D("span", {
+				class: "small-text soft",
+				children: n.value.length
+			})
+		] }),
+		D("ul", {
+			class: "past",
+			children: a.map((e) => D("li", { children: D("button", {
+				type: "button",
+				"aria-current": t.past.value?.session === e.session ? "true" : void 0,
+				onClick: () => t.past.value = e,
+				children: [
+					D(ne, { size: "small" }),
+					D("span", {
+						class: "cut",
+						children: [R(e.service), e.disposition && y(e.disposition)].filter(Boolean).join(", ")
+					}),
+					D("time", {
+						dateTime: e.started,
+						children: ro(e.started)
+					})
+				]
+			}) }, e.session))
+		}),
+		a.length < n.value.length && D(e, {
+			bare: !0,
+			small: !0,
+			onClick: () => r.value = !0,
+			children: K("earlier.all", { count: n.value.length })
+		})
+	] });
+}
+// src/desk/side/Notes.tsx
+var e0 = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? K("people.you") : n.party(e)?.nick || (t ? G(t) : "");
+function t0({ one: t }) {
+	let { notes: n, phase: r } = t.facts.value, i = w(!1), a = t.draft("note"), o = r === "open" || r === "wrap-up";
+	return !o && n.length === 0 ? null : D("section", { children: [
+		D("h2", { children: [K("notes.title"), o && !i.value && D(e, {
+			bare: !0,
+			small: !0,
+			icon: oo,
+			onClick: () => i.value = !0,
+			children: K("notes.add")
+		})] }),
+		n.map((e) => D("div", {
+			class: "saved-note",
+			children: [D(li, {
+				text: e.text,
+				markdown: !0
+			}), D("span", {
+				class: "small-text soft",
+				children: [
+					e0(e, t),
+					" ",
+					dt(e.at)
+				]
+			})]
+		}, e.seq)),
+		i.value && D("form", {
+			class: "new-note",
+			onSubmit: (e) => {
+				e.preventDefault(), a.value.trim() && t.model.thread.post({
+					op: "note",
+					text: a.value.trim()
+				}), a.value = "", i.value = !1;
+			},
+			children: [D("textarea", {
+				class: "field",
+				rows: 2,
+				dir: "auto",
+				"aria-label": K("notes.text"),
+				value: a.value,
+				ref: (e) => e?.focus(),
+				onInput: ({ currentTarget: e }) => a.value = e.value
+			}), D("div", {
+				class: "row",
+				children: [D(e, {
+					type: "submit",
+					small: !0,
+					children: K("notes.save")
+				}), D(e, {
+					bare: !0,
+					small: !0,
+					onClick: () => i.value = !1,
+					children: K("notes.later")
+				})]
+			})]
+		})
+	] });
+}
+// src/desk/side/People.tsx
+function n0({ one: e }) {
+	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
+	return i.length === 0 ? null : D("section", { children: [D("h2", { children: K("people.title") }), D("ul", {
+		class: "people",
+		children: [i.map((t) => D("li", {
+			class: r0(t) ? "unseen-by-customer" : "",
+			children: [
+				D(ot, {
+					name: t.nick ?? "",
+					highlighted: t.party === n,
+					...t.role === "bot" ? { icon: ai } : {}
+				}),
+				D("span", {
+					class: "grow cut",
+					dir: "auto",
+					children: t.party === n ? K("people.you") : q(t.nick)
+				}),
+				D("span", {
+					class: "small-text soft",
+					children: i0(t, e)
+				}),
+				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => D(of, {
+					one: e,
+					consult: t
+				}, t.consult))
+			]
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => D(sf, {
+			one: e,
+			consult: t
+		}, `invitation ${t.consult}`))]
+	})] });
+}
+var r0 = ({ audience: e = "all" }) => e !== "all";
+function i0(e, t) {
+	if (e.away) return K("people.away");
+	if (t.model.typists.value.has(e.party)) return K("people.writes");
+	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
+	return n ? K(`people.${n.mode}`) : e.audience === "supervisors" ? K("people.watches") : r0(e) ? K("people.coaches") : e.role === "customer" ? K("people.customer") : e.party === t.facts.value.me ? K("people.youAnswer") : K(e.role === "bot" ? "people.bot" : "people.answers");
+}
+// src/desk/side/Side.tsx
+function a0({ one: t, isOpen: n, onClose: r }) {
+	let { phase: i, audience: a, invitedAs: o } = t.facts.value;
+	return D("aside", {
+		class: `side ${n ? "open" : ""}`,
+		"aria-label": K("person.title"),
+		children: [
+			D(e, {
+				bare: !0,
+				small: !0,
+				class: "fold",
+				icon: L,
+				iconLabel: K("person.close"),
+				onClick: r
+			}),
+			x() && i !== "taking" ? D(s1, { one: t }) : D(j, { children: [D(a1, { one: t }), !x() && D(d1, { one: t }, t.session)] }),
+			D(t0, { one: t }),
+			D(n0, { one: t }),
+			a === "all" && !o && D(rf, {
+				one: t,
+				hidden: i === "done" || i === "taking"
+			}),
+			t.canPark && D(nm, { one: t })
+		]
+	});
+}
+// src/desk/embedded/Embedded.tsx
+var o0 = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, s0 = E(o0());
+addEventListener("hashchange", () => s0.value = o0());
+function c0({ desk: e, session: t }) {
+	O(() => dn(() => e.socket.lastReceivedAt), [e]);
+	let n = w(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+	return D("div", {
+		class: "staff desk embedded",
+		children: [D("main", { children: [r && !i ? D("div", {
+			class: "panel",
+			"data-phase": r.facts.value.phase,
+			"data-session": t,
+			children: [D(sg, {
+				desk: e,
+				one: r,
+				onPerson: () => n.value = !n.value
+			}), D(a0, {
+				one: r,
+				isOpen: n.value,
+				onClose: () => n.value = !1
+			})]
+		}) : D("section", {
+			class: "sheet wide",
+			"aria-label": K("empty.title"),
+			children: D("div", {
+				class: "empty",
+				children: i ? D("ul", {
+					"aria-label": K("offer.title"),
+					children: D(ic, {
+						offer: i,
+						rings: !0,
+						onAccept: () => e.accept(i),
+						onDecline: () => e.decline(i)
+					})
+				}) : D("p", {
+					role: "status",
+					children: K("embedded.notYours")
+				})
+			})
+		}), D(i1, { desk: e })] }), D("footer", {
+			class: `status ${ur.value ? "" : "lost"}`,
+			children: [
+				D("h1", {
+					class: "unseen",
+					children: "Holdfast"
+				}),
+				D("span", { class: "grow" }),
+				D(sr, { state: e.socket.state.value })
+			]
+		})]
+	});
+}
 // src/desk/parking/WorkbinLists.tsx
-function eh({ desk: e }) {
-	let t = it.value.filter(({ personal: e, own: t }) => e && !t);
-	return n(x, { children: [e.workbins.listings.value.map((t) => n(th, {
+function l0({ desk: e }) {
+	let t = un.value.filter(({ personal: e, own: t }) => e && !t);
+	return D(j, { children: [e.workbins.listings.value.map((t) => D(u0, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && n("select", {
+	}, t.workbin)), t.length > 0 && D("select", {
 		class: "field colleague-workbin",
-		"aria-label": Y("workbin.colleague"),
+		"aria-label": K("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [n("option", {
+		children: [D("option", {
 			value: "",
-			children: Y("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => n("option", {
+			children: K("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => D("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function th({ desk: e, listing: t }) {
-	let { workbin: r, hasMore: i } = t, a = t.entries.filter(({ session: t }) => !e.isActive(t));
-	if (a.length === 0 && r !== e.workbins.colleague.value) return null;
-	let o = y(r);
-	return n("section", {
+function u0({ desk: t, listing: n }) {
+	let { workbin: r, hasMore: i } = n, a = n.entries.filter(({ session: e }) => !t.isActive(e));
+	if (a.length === 0 && r !== t.workbins.colleague.value) return null;
+	let o = sn(r);
+	return D("section", {
 		class: "workbin",
 		"aria-label": o,
 		children: [
-			n("h2", { children: [
-				n("b", { children: o }),
+			D("h2", { children: [
+				D("b", { children: o }),
 				" ",
 				a.length,
 				i && "+",
 				" ",
-				n("span", { children: Y("workbin.order") })
+				D("span", { children: K("workbin.order") })
 			] }),
-			n("ul", { children: a.map((t) => n(nh, {
-				desk: e,
-				entry: t
-			}, t.session)) }),
-			i && n(_, {
+			D("ul", { children: a.map((e) => D(d0, {
+				desk: t,
+				entry: e
+			}, e.session)) }),
+			i && D(e, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => e.workbins.showMore(r),
-				children: Y("workbin.more")
+				onClick: () => t.workbins.showMore(r),
+				children: K("workbin.more")
 			})
 		]
 	});
 }
-function nh({ desk: e, entry: t }) {
-	let { session: r, nick: i, due: a, unread: o } = t, c = X(i), l = e.preview.value?.session === r;
-	return n("li", {
+function d0({ desk: t, entry: n }) {
+	let { session: r, nick: i, due: a, unread: o } = n, s = q(i), c = t.preview.value?.session === r;
+	return D("li", {
 		class: "takeable",
-		children: [n("button", {
+		children: [D("button", {
 			type: "button",
-			class: `line brief ${o ? "unread" : ""} ${l ? "here" : ""}`,
-			"aria-current": l ? "true" : void 0,
-			onClick: () => e.showPreview(t),
+			class: `line brief ${o ? "unread" : ""} ${c ? "here" : ""}`,
+			"aria-current": c ? "true" : void 0,
+			onClick: () => t.showPreview(n),
 			children: [
-				n(s, {}),
-				n("span", {
+				D(ci, {}),
+				D("span", {
 					class: "name",
-					children: [n("b", {
+					children: [D("b", {
 						class: "cut",
 						dir: "auto",
-						children: c
-					}), o && n("span", {
+						children: s
+					}), o && D("span", {
 						class: "count",
-						children: Y("workbin.unread")
+						children: K("workbin.unread")
 					})]
 				}),
-				n("span", {
+				D("span", {
 					class: "time",
-					children: M(a, V.value)
+					children: U(a, B.value)
 				})
 			]
-		}), n(_, {
+		}), D(e, {
 			bare: !0,
 			small: !0,
-			"aria-label": Y("workbin.resumeWhom", { name: c }),
-			disabled: e.pulling.value.has(r),
-			onClick: () => void e.pull(r),
-			children: Y("workbin.resume")
+			"aria-label": K("workbin.resumeWhom", { name: s }),
+			disabled: t.pulling.value.has(r),
+			onClick: () => void t.pull(r),
+			children: K("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var rh = [
+var ev = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function ih({ phase: e, since: t }) {
+function tv({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var ah = {
-	waiting: (e, t) => oh(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => oh(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => oh(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => oh(t.doneAt, e.doneAt)
-}, oh = (e, t) => e < t ? -1 : +(e > t);
-function sh(e) {
-	let t = (t) => e.filter(({ facts: e }) => ih(e) === t).sort((e, n) => ah[t](e.facts, n.facts)).map(({ session: e }) => e);
+var nv = {
+	waiting: (e, t) => rv(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => rv(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => rv(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => rv(t.doneAt, e.doneAt)
+}, rv = (e, t) => e < t ? -1 : +(e > t);
+function iv(e) {
+	let t = (t) => e.filter(({ facts: e }) => tv(e) === t).sort((e, n) => nv[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3786,15 +2985,15 @@ function sh(e) {
 		finished: t("finished")
 	};
 }
-function ch(e) {
+function av(e) {
 	let t;
-	return O(() => {
+	return S(() => {
 		let n = e();
-		return t = t && rh.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && ev.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function lh(e, t) {
-	let n = new Set(rh.flatMap((e) => t[e])), r = new Set(rh.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function ov(e, t) {
+	let n = new Set(ev.flatMap((e) => t[e])), r = new Set(ev.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3803,200 +3002,200 @@ function lh(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var uh = 300;
-function dh({ one: t, isHere: r, brief: i, onOpen: a }) {
-	let { nick: o, last: s, since: c, phase: l, customer: u, invitedAs: d } = t.facts.value, { value: f } = t.unread, p = X(o), m = t.model.typists.value.has(u), h = s?.by === t.facts.value.customer, g = F(() => !s || h ? s?.text ?? "" : e(s.text), [s, h]), _ = r || l === "done" ? "" : t.unsent, v = _ || (m ? Y("line.writes") : l === "taking" ? Y("line.taking") : g), y = n("span", {
-		class: `last cut ${m ? "writes" : ""}`,
+var sv = 300;
+function cv({ one: e, isHere: n, brief: r, onOpen: i }) {
+	let { nick: a, last: o, since: s, phase: c, customer: l, invitedAs: u } = e.facts.value, { value: d } = e.unread, f = q(a), p = e.model.typists.value.has(l), m = o?.by === e.facts.value.customer, h = W(() => !o || m ? o?.text ?? "" : t(o.text), [o, m]), g = n || c === "done" ? "" : e.unsent, _ = g || (p ? K("line.writes") : c === "taking" ? K("line.taking") : h), v = D("span", {
+		class: `last cut ${p ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && n("b", {
+		children: [g && D("b", {
 			class: "draft",
-			children: [Y("line.draft"), " "]
-		}), v]
-	}), b = c && !i ? ui(c) : 0, x = cc(t.facts.value);
-	return n("li", { children: n("button", {
+			children: [K("line.draft"), " "]
+		}), _]
+	}), y = s && !r ? H(s) : 0, b = sc(e.facts.value);
+	return D("li", { children: D("button", {
 		type: "button",
-		class: `line ${i ? "brief" : `tide ${x || b >= uh ? "hot" : b >= uh * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${r ? "here" : ""}`,
-		"aria-current": r ? "true" : void 0,
-		"data-session": t.session,
-		style: { "--t": x ? 1 : b / uh },
-		onClick: () => a(t.session),
+		class: `line ${r ? "brief" : `tide ${b || y >= sv ? "hot" : y >= sv * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${n ? "here" : ""}`,
+		"aria-current": n ? "true" : void 0,
+		"data-session": e.session,
+		style: { "--t": b ? 1 : y / sv },
+		onClick: () => i(e.session),
 		children: [
-			n(le, {}),
-			n("span", {
+			D(ne, {}),
+			D("span", {
 				class: "name",
 				children: [
-					n("b", {
+					D("b", {
 						class: "cut",
 						dir: "auto",
-						children: p
+						children: f
 					}),
-					f > 0 && n("span", {
+					d > 0 && D("span", {
 						class: "count",
-						children: [f, n("span", {
+						children: [d, D("span", {
 							class: "unseen",
-							children: [" ", Y("line.unread", { count: f })]
+							children: [" ", K("line.unread", { count: d })]
 						})]
 					}),
-					x && n("span", {
+					b && D("span", {
 						class: "overdue",
-						children: Y("line.overdue")
+						children: K("line.overdue")
 					}),
-					d && n("span", {
-						class: `invited ${d}`,
-						children: Y(`invite.${d}`)
+					u && D("span", {
+						class: `invited ${u}`,
+						children: K(`invite.${u}`)
 					}),
-					i && y
+					r && v
 				]
 			}),
-			n("span", {
+			D("span", {
 				class: "time",
-				children: c && !i ? R(b) : s && n(fh, { at: s.at })
+				children: s && !r ? V(y) : o && D(lv, { at: o.at })
 			}),
-			!i && y
+			!r && v
 		]
 	}) });
 }
-function fh({ at: e }) {
-	let t = Math.floor(ui(e) / 60);
-	return t < 1 ? n(x, { children: Y("line.now") }) : t < 60 ? n(x, { children: Y("line.minutes", { minutes: t }) }) : n(x, { children: ln(e, V.value) === 0 ? pt(e) : ni(e, V.value) });
+function lv({ at: e }) {
+	let t = Math.floor(H(e) / 60);
+	return t < 1 ? D(j, { children: K("line.now") }) : t < 60 ? D(j, { children: K("line.minutes", { minutes: t }) }) : D(j, { children: ar(e, B.value) === 0 ? dt(e) : ro(e, B.value) });
 }
 // src/desk/list/Lines.tsx
-var ph = 8e3, mh = {
+var uv = 8e3, dv = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function hh({ desk: e, onCommands: t, onOpen: r }) {
-	let { order: i, onPointer: a, onRest: o } = eg(e), { value: s } = e.offers;
-	return n("aside", {
+function ey({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = ry(e), { value: o } = e.offers;
+	return D("aside", {
 		class: "lines",
-		"aria-label": Y("list.title"),
+		"aria-label": K("list.title"),
 		children: [
-			n("h1", {
+			D("h1", {
 				class: "unseen",
-				children: Y("list.title")
+				children: K("list.title")
 			}),
-			n(cu, {
+			D(od, {
 				desk: e,
 				onCommands: t
 			}),
-			n("p", {
+			D("p", {
 				class: "unseen",
 				role: "alert",
-				children: s[0] && ic(s[0], "notify.offer")
+				children: o[0] && X(o[0], "notify.offer")
 			}),
-			n(gh, { desk: e }),
-			n(lu, { desk: e }),
-			n("ul", {
+			D(ty, { desk: e }),
+			D(sd, { desk: e }),
+			D("ul", {
 				class: "offers",
-				"aria-label": Y("offer.title"),
-				children: s.map((t, r) => n(ac, {
+				"aria-label": K("offer.title"),
+				children: o.map((t, n) => D(ic, {
 					offer: t,
-					rings: r === 0,
+					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			n("div", {
+			D("div", {
 				class: "scroll",
-				onPointerMove: a,
-				onPointerLeave: o,
-				onFocusIn: a,
-				onFocusOut: o,
+				onPointerMove: i,
+				onPointerLeave: a,
+				onFocusIn: i,
+				onFocusOut: a,
 				children: [
-					rh.map((t) => (t === "waiting" || i[t].length > 0) && n(_h, {
+					ev.map((t) => (t === "waiting" || r[t].length > 0) && D(ny, {
 						part: t,
-						order: i,
+						order: r,
 						desk: e,
-						onOpen: r
+						onOpen: n
 					}, t)),
-					n(ad, { desk: e }),
-					n(eh, { desk: e })
+					D(uf, { desk: e }),
+					D(l0, { desk: e })
 				]
 			})
 		]
 	});
 }
-function gh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(cc).map(({ nick: e }) => Y("sheet.overdue", { name: U(X(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => Y("workbin.wrote", { name: U(X(e)) }))];
-	return n("p", {
+function ty({ desk: e }) {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(sc).map(({ nick: e }) => K("sheet.overdue", { name: I(q(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => K("workbin.wrote", { name: I(q(e)) }))];
+	return D("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function _h({ part: e, order: t, desk: r, onOpen: i }) {
-	let a = `part-${e}`, { value: o } = r.conversations;
-	return n("section", {
-		"aria-labelledby": a,
+function ny({ part: e, order: t, desk: n, onOpen: r }) {
+	let i = `part-${e}`, { value: a } = n.conversations;
+	return D("section", {
+		"aria-labelledby": i,
 		class: e,
-		children: [n("h2", { children: [
-			n("b", {
-				id: a,
-				children: Y(`list.${e}`)
+		children: [D("h2", { children: [
+			D("b", {
+				id: i,
+				children: K(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && n("span", { children: Y(mh[e]) })
-		] }), n("ul", { children: t[e].map((t) => {
-			let a = o.get(t);
-			return a ? n(dh, {
-				one: a,
+			t[e].length > 1 && D("span", { children: K(dv[e]) })
+		] }), D("ul", { children: t[e].map((t) => {
+			let i = a.get(t);
+			return i ? D(cv, {
+				one: i,
 				brief: e !== "waiting",
-				isHere: t === r.chosen.value,
-				onOpen: i
+				isHere: t === n.chosen.value,
+				onOpen: r
 			}, t) : null;
 		}) })]
 	});
 }
-function eg(e) {
-	let t = H(!1), n = E(e.order.peek()), r = E(void 0), { value: i } = e.order;
-	n.current = t.value ? lh(n.current, i) : i;
+function ry(e) {
+	let t = w(!1), n = k(e.order.peek()), r = k(void 0), { value: i } = e.order;
+	n.current = t.value ? ov(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return h(() => a, []), {
+	return O(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, ph), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, uv), t.value = !0;
 		},
 		onRest: a
 	};
 }
 // src/desk/parking/Preview.tsx
-function tg({ desk: e, entry: t }) {
-	let r = e.workbins.find(t.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? t, u = X(a), d = c ? Y("workbin.wrote", { name: U(u) }) : Y("done.parked", { due: M(s) });
-	return n("section", {
+function iy({ desk: t, entry: n }) {
+	let r = t.workbins.find(n.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? n, u = q(a), d = c ? K("workbin.wrote", { name: I(u) }) : K("done.parked", { due: U(s) });
+	return D("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": Y("sheet.title", { name: u }),
+		"aria-label": K("sheet.title", { name: u }),
 		children: [
-			n("header", { children: [n("h2", {
+			D("header", { children: [D("h2", {
 				class: "cut",
 				dir: "auto",
 				children: u
-			}), n("span", {
+			}), D("span", {
 				class: "soft cut grow",
-				children: W(o)
+				children: R(o)
 			})] }),
-			n(mf, { session: i }, l.last_activity),
-			n("div", {
+			D(eh, { session: i }, l.last_activity),
+			D("div", {
 				class: "done row",
 				children: [
-					n("span", {
+					D("span", {
 						class: "grow",
-						children: r ? d : Y("workbin.gone")
+						children: r ? d : K("workbin.gone")
 					}),
-					r && n(_, {
+					r && D(e, {
 						primary: !0,
-						disabled: e.pulling.value.has(i),
-						onClick: () => void e.pull(i),
-						children: Y("workbin.resume")
+						disabled: t.pulling.value.has(i),
+						onClick: () => void t.pull(i),
+						children: K("workbin.resume")
 					}),
-					n(_, {
-						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: Y("done.close")
+					D(e, {
+						onClick: () => t.choose(t.near(0) ?? null, !1),
+						children: K("done.close")
 					})
 				]
 			})
@@ -4004,365 +3203,108 @@ function tg({ desk: e, entry: t }) {
 	});
 }
 // src/desk/Status.tsx
-var ng = 2, rg = ({ frame: e }) => e.op === "send" || e.op === "note";
-function ig({ desk: e }) {
-	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${U(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(rg).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ng);
-	return n(x, { children: [
-		t && n("span", { children: [
-			n("b", { children: r }),
+var ay = 2, oy = ({ frame: e }) => e.op === "send" || e.op === "note";
+function sy({ desk: e }) {
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${I(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(oy).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ay);
+	return D(j, { children: [
+		t && D("span", { children: [
+			D("b", { children: n }),
 			" ",
-			Y(r === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			K(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		i && n("span", {
+		r && D("span", {
 			class: "cut",
-			children: Y("status.external", { names: i })
+			children: K("status.external", { names: r })
 		}),
-		o.map(({ queue: e, waiting: t, longest_since: r }) => n("span", { children: [
-			S(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => D("span", { children: [
+			M(e),
 			":",
 			" ",
-			t ? Y("status.line", {
+			t ? K("status.line", {
 				count: t,
-				time: r ? R(ui(r)) : ""
-			}) : Y("status.nobody")
+				time: n ? V(H(n)) : ""
+			}) : K("status.nobody")
 		] }, e)),
-		!dn.value && n(x, { children: [a > 0 && n("span", { children: Y("status.unsent", { count: a }) }), n("button", {
+		!ur.value && D(j, { children: [i > 0 && D("span", { children: K("status.unsent", { count: i }) }), D("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: Y("status.try")
+			children: K("status.try")
 		})] }),
-		sl.value && tu.value !== "off" && n("span", {
+		eu.value && $.value !== "off" && D("span", {
 			class: "mute",
-			children: Y("status.mute")
+			children: K("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function ag({ desk: e }) {
-	let t = e.own.value?.state === "ready", r = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? id(e)[0], [i] = e.offers.value;
-	return i ? n("section", {
+function cy({ desk: t }) {
+	let n = t.own.value?.state === "ready", r = t.order.value.waiting[0] ?? t.workbins.unread.value[0] ?? lf(t)[0], [i] = t.offers.value;
+	return i ? D("section", {
 		class: "sheet wide",
-		"aria-label": Y("empty.title"),
-		children: n("div", {
+		"aria-label": K("empty.title"),
+		children: D("div", {
 			class: "empty",
 			children: [
-				n(og, {}),
-				n("h2", { children: ic(i, "title.offer") }),
-				n("p", { children: Y("empty.offer", { key: Z("accept") }) })
+				D(ly, {}),
+				D("h2", { children: X(i, "title.offer") }),
+				D("p", { children: K("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : n("section", {
+	}) : D("section", {
 		class: "sheet wide",
-		"aria-label": Y("empty.title"),
-		children: n("div", {
+		"aria-label": K("empty.title"),
+		children: D("div", {
 			class: "empty",
 			children: [
-				n(og, {}),
-				n("h2", { children: Y(r ? "empty.some" : "empty.nobody") }),
-				n("p", { children: Y(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && n(_, {
+				D(ly, {}),
+				D("h2", { children: K(r ? "empty.some" : "empty.nobody") }),
+				D("p", { children: K(n ? "empty.ready" : "empty.notReady") }),
+				!n && t.own.value && D(e, {
 					primary: !0,
 					onClick: () => {
-						nu(), e.go("ready");
+						ed(), t.go("ready");
 					},
-					children: Y("own.go")
+					children: K("own.go")
 				})
 			]
 		})
 	});
 }
-var og = () => n("svg", {
+var ly = () => D("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		n("path", {
+		D("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		n("path", {
+		D("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		n("path", {
+		D("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		n("path", {
+		D("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		n("path", {
+		D("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
-});
-// src/desk/side/Person.tsx
-function sg({ one: e }) {
-	let { nick: t, contact: r, data: i } = e.facts.value, a = X(t), o = Object.entries(r).filter(([e, n]) => e !== "name" || n !== t);
-	return n("section", {
-		class: "contact-section",
-		children: [n("div", {
-			class: "row who",
-			children: [n(st, {
-				name: a,
-				class: "big"
-			}), n("div", {
-				class: "grow",
-				children: [n("h2", {
-					dir: "auto",
-					children: a
-				}), n(cg, { facts: e.facts.value })]
-			})]
-		}), n("dl", {
-			class: "facts",
-			children: [...o, ...Object.entries(i)].map(([e, t]) => n(uo, {
-				name: e,
-				value: t
-			}, e))
-		})]
-	});
-}
-function cg({ facts: { identity: e, link: t } }) {
-	let r = e !== "" || t?.verified;
-	return n("p", {
-		class: "small-text soft row",
-		children: [r ? n(p, {
-			size: "small",
-			class: "proved"
-		}) : n(si, { size: "small" }), n("span", {
-			class: "cut",
-			children: e ? Y("person.proved", { identity: U(e) }) : Y(r ? "person.verified" : "person.said")
-		})]
-	});
-}
-// src/desk/side/Contact.tsx
-function lg({ one: e }) {
-	let { link: t, nick: r, unit: i, contact: a, data: o, phase: s } = e.facts.value, { session: c } = e, l = so(t?.contact_id ?? c, c, t?.seq), u = t?.previous;
-	return n(cs, {
-		contact: l,
-		conversation: {
-			session: c,
-			name: X(r),
-			unit: i,
-			attributes: a,
-			revision: JSON.stringify([
-				t?.seq,
-				l.profile.data.value?.version,
-				o
-			])
-		},
-		status: n(cg, { facts: e.facts.value }),
-		readOnly: s === "done",
-		selected: e.past.value?.session,
-		onOpen: (t) => e.past.value = t,
-		children: [Object.entries(o).map(([e, t]) => n(uo, {
-			name: e,
-			value: t
-		}, e)), u && n(lo, {
-			label: Y("person.previous"),
-			children: [
-				I(u.agent),
-				", ",
-				fn(u.at)
-			]
-		})]
-	});
-}
-// src/desk/state/past.ts
-var ug = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function dg(e, t) {
-	let { records: n } = await A("GET /v1/records", { query: {
-		through: e,
-		limit: 50
-	} });
-	return n.filter((n) => n.session !== e && ug(t, n));
-}
-// src/desk/side/Earlier.tsx
-var fg = 5;
-function pg({ one: e }) {
-	let t = H([]), r = H(!1), { session: i } = e;
-	if (tt(() => {
-		let { contact: n, identity: r } = e.facts.value;
-		!D.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || dg(i, {
-			contact: n,
-			identity: r
-		}).then((e) => {
-			t.value = e;
-		}).catch(() => {});
-	}), t.value.length === 0) return null;
-	let a = r.value ? t.value : t.value.slice(0, fg);
-	return n("section", { children: [
-		n("h2", { children: [
-			Y("earlier.title"),
-			" ",
-			n("span", {
-				class: "small-text soft",
-				children: t.value.length
-			})
-		] }),
-		n("ul", {
-			class: "past",
-			children: a.map((t) => n("li", { children: n("button", {
-				type: "button",
-				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
-				onClick: () => e.past.value = t,
-				children: [
-					n(le, { size: "small" }),
-					n("span", {
-						class: "cut",
-						children: [W(t.service), t.disposition && T(t.disposition)].filter(Boolean).join(", ")
-					}),
-					n("time", {
-						dateTime: t.started,
-						children: ni(t.started)
-					})
-				]
-			}) }, t.session))
-		}),
-		a.length < t.value.length && n(_, {
-			bare: !0,
-			small: !0,
-			onClick: () => r.value = !0,
-			children: Y("earlier.all", { count: t.value.length })
-		})
-	] });
-}
-// src/desk/side/Notes.tsx
-var mg = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? Y("people.you") : n.party(e)?.nick || (t ? I(t) : "");
-function hg({ one: e }) {
-	let { notes: t, phase: r } = e.facts.value, i = H(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
-	return !o && t.length === 0 ? null : n("section", { children: [
-		n("h2", { children: [Y("notes.title"), o && !i.value && n(_, {
-			bare: !0,
-			small: !0,
-			icon: pn,
-			onClick: () => i.value = !0,
-			children: Y("notes.add")
-		})] }),
-		t.map((t) => n("div", {
-			class: "saved-note",
-			children: [n(nr, {
-				text: t.text,
-				markdown: !0
-			}), n("span", {
-				class: "small-text soft",
-				children: [
-					mg(t, e),
-					" ",
-					pt(t.at)
-				]
-			})]
-		}, t.seq)),
-		i.value && n("form", {
-			class: "new-note",
-			onSubmit: (t) => {
-				t.preventDefault(), a.value.trim() && e.model.thread.post({
-					op: "note",
-					text: a.value.trim()
-				}), a.value = "", i.value = !1;
-			},
-			children: [n("textarea", {
-				class: "field",
-				rows: 2,
-				dir: "auto",
-				"aria-label": Y("notes.text"),
-				value: a.value,
-				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => a.value = e.value
-			}), n("div", {
-				class: "row",
-				children: [n(_, {
-					type: "submit",
-					small: !0,
-					children: Y("notes.save")
-				}), n(_, {
-					bare: !0,
-					small: !0,
-					onClick: () => i.value = !1,
-					children: Y("notes.later")
-				})]
-			})]
-		})
-	] });
-}
-// src/desk/side/People.tsx
-function gg({ one: e }) {
-	let { here: t, me: r, consults: i } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return a.length === 0 ? null : n("section", { children: [n("h2", { children: Y("people.title") }), n("ul", {
-		class: "people",
-		children: [a.map((t) => n("li", {
-			class: _g(t) ? "unseen-by-customer" : "",
-			children: [
-				n(st, {
-					name: t.nick ?? "",
-					highlighted: t.party === r,
-					...t.role === "bot" ? { icon: ct } : {}
-				}),
-				n("span", {
-					class: "grow cut",
-					dir: "auto",
-					children: t.party === r ? Y("people.you") : X(t.nick)
-				}),
-				n("span", {
-					class: "small-text soft",
-					children: e_(t, e)
-				}),
-				Q(e.facts.value) && i.filter(({ agent: e }) => e === t.agent).map((t) => n(td, {
-					one: e,
-					consult: t
-				}, t.consult))
-			]
-		}, t.party)), i.filter(({ agent: e }) => !e).map((t) => n(nd, {
-			one: e,
-			consult: t
-		}, `invitation ${t.consult}`))]
-	})] });
-}
-var _g = ({ audience: e = "all" }) => e !== "all";
-function e_(e, t) {
-	if (e.away) return Y("people.away");
-	if (t.model.typists.value.has(e.party)) return Y("people.writes");
-	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? Y(`people.${n.mode}`) : e.audience === "supervisors" ? Y("people.watches") : _g(e) ? Y("people.coaches") : e.role === "customer" ? Y("people.customer") : e.party === t.facts.value.me ? Y("people.youAnswer") : Y(e.role === "bot" ? "people.bot" : "people.answers");
-}
-// src/desk/side/Side.tsx
-function t_({ one: e, isOpen: t, onClose: r }) {
-	let { phase: i, audience: a, invitedAs: o } = e.facts.value;
-	return n("aside", {
-		class: `side ${t ? "open" : ""}`,
-		"aria-label": Y("person.title"),
-		children: [
-			n(_, {
-				bare: !0,
-				small: !0,
-				class: "fold",
-				icon: B,
-				iconLabel: Y("person.close"),
-				onClick: r
-			}),
-			k() && i !== "taking" ? n(lg, { one: e }) : n(x, { children: [n(sg, { one: e }), !k() && n(pg, { one: e }, e.session)] }),
-			n(hg, { one: e }),
-			n(gg, { one: e }),
-			a === "all" && !o && n(_u, {
-				one: e,
-				hidden: i === "done" || i === "taking"
-			}),
-			e.canPark && n(rf, { one: e })
-		]
-	});
-}
-// src/desk/parking/workbins.ts
-var n_ = 10, r_ = 3e4, i_ = [200, 2e3], a_ = class {
+}), uy = 10, dy = 3e4, e2 = [200, 2e3], t2 = class {
 	constructor() {
-		N(this, "resource", new na(() => this.read())), N(this, "listings", O(() => this.resource.data.value ?? [])), N(this, "unread", O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), N(this, "colleague", t("")), N(this, "pages", new Map()), N(this, "timers", []), N(this, "poll", void 0);
+		N(this, "resource", new te(() => this.read())), N(this, "listings", S(() => this.resource.data.value ?? [])), N(this, "unread", S(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), N(this, "colleague", E("")), N(this, "pages", new Map()), N(this, "timers", []), N(this, "poll", void 0);
 	}
 	start() {
-		this.poll = setInterval(() => document.hidden || void this.resource.load(), r_);
+		this.poll = setInterval(() => document.hidden || void this.resource.load(), dy);
 	}
 	stop() {
 		clearInterval(this.poll);
@@ -4371,7 +3313,7 @@ var n_ = 10, r_ = 3e4, i_ = [200, 2e3], a_ = class {
 	}
 	refresh() {
 		for (let e of this.timers) clearTimeout(e);
-		this.timers = i_.map((e) => setTimeout(() => void this.resource.load(), e));
+		this.timers = e2.map((e) => setTimeout(() => void this.resource.load(), e));
 	}
 	find(e) {
 		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
@@ -4383,19 +3325,19 @@ var n_ = 10, r_ = 3e4, i_ = [200, 2e3], a_ = class {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!D.peek()?.services.some((e) => e.async)) return [];
-		it.value = (await A("GET /v1/workbins", {})).workbins;
-		let e = it.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!A.peek()?.services.some((e) => e.async)) return [];
+		un.value = (await T("GET /v1/workbins", {})).workbins;
+		let e = un.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await A("GET /v1/workbins/{workbin}", {
+			let e = await T("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
-					limit: n_
+					limit: uy
 				}
 			});
 			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
@@ -4408,30 +3350,30 @@ var n_ = 10, r_ = 3e4, i_ = [200, 2e3], a_ = class {
 	}
 };
 // src/desk/state/board.ts
-async function o_(e) {
-	await g() && e.send({
+async function n2(e) {
+	await nn() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
-var s_ = class {
-	constructor(e, n, r) {
-		N(this, "session", void 0), N(this, "model", void 0), N(this, "facts", void 0), N(this, "unread", void 0), N(this, "to", t("all")), N(this, "fresh", t(void 0)), N(this, "past", t(null)), N(this, "dialog", t(null)), N(this, "store", void 0), N(this, "seen", t(0)), N(this, "next", sc), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
-			serverStarts: r,
+var r2 = class {
+	constructor(e, t, n) {
+		N(this, "session", void 0), N(this, "model", void 0), N(this, "facts", void 0), N(this, "unread", void 0), N(this, "to", E("all")), N(this, "fresh", E(void 0)), N(this, "past", E(null)), N(this, "dialog", E(null)), N(this, "store", void 0), N(this, "seen", E(0)), N(this, "next", oc), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+			serverStarts: n,
 			onEvent: (e) => {
-				this.next = lc(this.next, e, n.agent);
+				this.next = cc(this.next, e, t.agent);
 			}
-		}), this.facts = O(() => this.model.events.value.length ? this.next : sc), L(() => {
+		}), this.facts = S(() => this.model.events.value.length ? this.next : oc), C(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = O(() => this.news().length);
+		}), this.unread = S(() => this.news().length);
 	}
 	draft(e) {
-		return se(this.store, `session.${this.session}.draft.${e}`);
+		return ue(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -4454,7 +3396,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return Q(e) && he(e.service)?.async === !0;
+		return Z(e) && ae(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -4464,7 +3406,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = L(() => {
+		let t = this.lastShown, n = C(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -4493,21 +3435,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			et(o) !== null && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			ut(o) !== null && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
-}, c_ = 2e3, l_ = class {
+}, i2 = 2e3, a2 = class {
 	constructor() {
-		N(this, "all", t([])), N(this, "told", new Set());
+		N(this, "all", E([])), N(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? ei.now()
+			heard: t?.heard ?? ea.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ei.now() + c_);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ea.now() + i2);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -4515,42 +3457,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, c_);
+		}, i2);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, u_ = 6048e5, d_ = 3e4;
-function f_(e, t) {
+}, o2 = 6048e5, s2 = 3e4;
+function c2(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > u_ && e.remove(t);
+			n[i] ??= r, r - n[i] > o2 && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, d_);
+	}, s2);
 }
 // src/desk/state/desk.ts
-var p_ = 10, m_ = 3e3, h_ = 300, g_ = class {
-	constructor(e) {
-		N(this, "agent", void 0), N(this, "socket", void 0), N(this, "store", void 0), N(this, "conversations", t(new Map())), N(this, "own", t(null)), N(this, "wanted", t(null)), N(this, "board", t(null)), N(this, "trouble", t("")), N(this, "tab", void 0), N(this, "chosen", t(null)), N(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), N(this, "order", void 0), N(this, "offered", new l_()), N(this, "offers", this.offered.all), N(this, "workbins", new a_()), N(this, "preview", t(null)), N(this, "pulling", t(new Set())), N(this, "since", Date.now()), N(this, "reading", void 0), N(this, "ends", []), N(this, "wantsToWrite", !1), this.agent = e.agent, this.store = new ft("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ft("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.socket = new ir(e, {
+var l2 = 10, u2 = 3e3, d2 = 300, e4 = class {
+	constructor(e, t = null) {
+		N(this, "agent", void 0), N(this, "socket", void 0), N(this, "store", void 0), N(this, "conversations", E(new Map())), N(this, "own", E(null)), N(this, "wanted", E(null)), N(this, "board", E(null)), N(this, "trouble", E("")), N(this, "tab", void 0), N(this, "chosen", E(null)), N(this, "current", S(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), N(this, "order", void 0), N(this, "offered", new a2()), N(this, "offers", this.offered.all), N(this, "workbins", new t2()), N(this, "preview", E(null)), N(this, "pulling", E(new Set())), N(this, "since", Date.now()), N(this, "reading", void 0), N(this, "ends", []), N(this, "only", void 0), N(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new nr("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new nr("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new di(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = ch(() => sh([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = av(() => iv([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(L(() => this.tab.set("chosen", this.chosen.value)), L(() => this.keepFinished(this.order.value.finished)), L(() => this.read()), L(() => {
-			nl.value && f(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(C(() => this.tab.set("chosen", this.chosen.value)), C(() => this.keepFinished(this.order.value.finished)), C(() => this.read()), C(() => {
+			sl.value && it(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), f_(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), c2(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -4558,20 +3500,20 @@ var p_ = 10, m_ = 3e3, h_ = 300, g_ = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return ei.now();
+		return ea.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > m_;
+		return Date.now() - this.since > u2;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		l(() => {
-			this.preview.value = null, this.chosen.value = e, this.current.value?.open();
+		h(() => {
+			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		l(() => {
+		h(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -4583,19 +3525,19 @@ var p_ = 10, m_ = 3e3, h_ = 300, g_ = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await C("POST /v1/sessions/{session}/pull", {
+				await ta("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: P() }
+					body: { id: lr() }
 				}), this.open(e, !0), this.choose(e);
 			} catch (e) {
-				this.trouble.value = ta(e);
+				this.trouble.value = oe(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
 		}
 	}
 	near(e, t = !1) {
-		let n = rh.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = ev.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -4617,22 +3559,22 @@ var p_ = 10, m_ = 3e3, h_ = 300, g_ = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: P(),
+			id: lr(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await C("POST /v1/agents/me/state", { body: n });
+			await ta("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof pe && (this.trouble.value = b(e.details));
+			e instanceof ia && (this.trouble.value = r(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), l(() => {
+		t.delete(e), h(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -4642,26 +3584,26 @@ var p_ = 10, m_ = 3e3, h_ = 300, g_ = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && nl.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), h_));
+		e && sl.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), d2));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new s_(e, this, t);
+		let r = new r2(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = L(() => {
-			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
-			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = b(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+		let n = C(() => {
+			let i = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
+			(t.events.value.length !== 0 || i) && queueMicrotask(() => {
+				n(), i && (this.trouble.value = r(i.refusal ?? {}), t.withdraw(i), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), o_(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), n2(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), m_);
+		setTimeout(() => this.settle(e), u2);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -4680,107 +3622,100 @@ var p_ = 10, m_ = 3e3, h_ = 300, g_ = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, p_));
-		for (let t of e.slice(p_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, l2));
+		for (let t of e.slice(l2)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function __({ desk: e }) {
-	let t = H(null), r = H(!1), i = H(null), a = H(!1), o = H(!0), { value: s } = e.current, { value: c } = e.preview, l = F(() => ({
-		showCommands: () => t.value = t.value ? null : am(e, l),
-		showKeys: () => r.value = !0,
+function t4({ desk: e }) {
+	let t = w(null), n = w(!1), r = w(null), a = w(!1), o = w(!0), { value: s } = e.current, { value: c } = e.preview, l = W(() => ({
+		showCommands: () => t.value = t.value ? null : r_(e, l),
+		showKeys: () => n.value = !0,
 		showPerson: (e) => a.value = e ?? !a.value
-	}), [e]), u = ae((t) => {
+	}), [e]), u = i((t) => {
 		e.choose(t), o.value = !1;
 	}, [e]);
-	return h(() => {
+	return O(() => {
 		let t = (t) => {
 			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : nc(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), lm(r, e, l) && t.preventDefault());
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), s_(r, e, l) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), h(() => {
+	}, [e]), O(() => {
 		a.value = !1, o.value = s === null && c === null;
-	}, [s, c]), n(cn, {
+	}, [s, c]), D(cr, {
 		page: "",
 		socket: e.socket,
-		status: n(ig, { desk: e }),
+		status: D(sy, { desk: e }),
 		onKeys: l.showKeys,
 		class: "desk",
 		children: [
-			n("main", {
+			D("main", {
 				class: o.value ? "shows-list" : "",
 				children: [
-					n(hh, {
+					D(ey, {
 						desk: e,
 						onCommands: l.showCommands,
 						onOpen: u
 					}),
-					s ? n("div", {
+					s ? D("div", {
 						class: "panel",
 						"data-phase": s.facts.value.phase,
 						"data-session": s.session,
-						children: [n(hp, {
+						children: [D(sg, {
 							desk: e,
 							one: s,
 							onList: () => o.value = !0,
 							onPerson: () => l.showPerson()
-						}), n(t_, {
+						}), D(a0, {
 							one: s,
 							isOpen: a.value,
 							onClose: () => a.value = !1
 						})]
-					}, s.session) : c ? n(tg, {
+					}, s.session) : c ? D(iy, {
 						desk: e,
 						entry: c
-					}, c.session) : n(ag, { desk: e }),
-					e.trouble.value && n("p", {
-						class: "toast",
-						role: "alert",
-						children: [e.trouble.value, n(_, {
-							bare: !0,
-							small: !0,
-							icon: B,
-							iconLabel: Y("trouble.close"),
-							onClick: () => e.trouble.value = ""
-						})]
-					})
+					}, c.session) : D(cy, { desk: e }),
+					D(i1, { desk: e })
 				]
 			}),
-			t.value && n(_m, {
+			t.value && D(r1, {
 				all: t.value,
 				customer: s?.facts.value.nick ?? "",
 				onContact: (e) => {
-					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : i.value = e;
+					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : r.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			i.value && n(us, {
-				summary: i.value,
+			r.value && D(ss, {
+				summary: r.value,
 				conversation: s && e.isActive(s.session) ? {
 					session: s.session,
-					name: X(s.facts.value.nick)
+					name: q(s.facts.value.nick)
 				} : void 0,
-				onOpen: ({ session: e }) => window.open(`${dr("history")}?session=${e}`),
-				onClose: () => i.value = null
+				onOpen: ({ session: e }) => window.open(`${oa("history")}?session=${e}`),
+				onClose: () => r.value = null
 			}),
-			r.value && n(pm, { onClose: () => r.value = !1 })
+			n.value && D(d_, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var e1 = document.getElementById("page");
-await o(navigator.languages, gr), e1 && re(n(
+var n4 = document.getElementById("page");
+await si(navigator.languages, ni), n4 && v(D(
 	// src/desk/Page.tsx
 	function() {
-		let e = z.value?.agent, t = F(() => z.value ? new g_(z.value) : null, [e]);
-		return h(() => {
-			if (!t) return;
-			t.start();
-			let e = ru(t);
+		let e = z.value?.agent, { value: t } = s0, n = W(() => z.value ? new e4(z.value, t) : null, [e, t]);
+		return O(() => {
+			if (!n) return;
+			n.start();
+			let e = t ? void 0 : td(n);
 			return () => {
-				e(), t.stop();
+				e?.(), n.stop();
 			};
-		}, [t]), t ? n(__, { desk: t }, e) : n(ti, {});
+		}, [n]), n ? t ? D(c0, {
+			desk: n,
+			session: t
+		}, t) : D(t4, { desk: n }, e) : D(to, {});
 	},
 	{}
-), e1);
+), n4);

@@ -70,6 +70,9 @@ var e = {
 	"sum.coached": "{agents}, beraten von {coaches}",
 	"sum.messages": "Nachrichten",
 	"sum.person": "Person",
-	"status.zone": "Zeiten in {zone}"
+	"status.zone": "Zeiten in {zone}",
+	"contacts.title": "Kontakte",
+	"contacts.open": "Kontakt",
+	"sum.tags": "Tags"
 };
 export { e as default };

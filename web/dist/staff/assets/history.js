@@ -1,6 +1,7 @@
-import { $t as e, An as t, At as n, Cn as r, Fn as i, Ft as a, G as o, In as s, It as c, K as l, Kt as u, L as d, Ln as f, Lt as p, Nn as m, Nt as h, Qt as g, Sn as _, T as v, Tn as y, V as b, Wt as x, Xt as ee, Zt as te, _n as S, _t as ne, a as re, an as ie, b as ae, bn as oe, en as C, f as se, fn as ce, gt as le, i as ue, jn as w, jt as T, l as de, ln as et, mn as tt, n as E, pn as D, qt as O, r as nt, rn as rt, rt as k, s as it, sn as at, t as A, tt as ot, u as st, un as j, vt as ct, wn as M, xn as N, yn as lt, z as ut, zt as P } from "./shared.js";
+import { $ as e, An as t, Ct as n, Dn as r, Et as i, Gn as a, Gt as o, H as s, Ht as c, K as l, Mn as u, Nn as d, On as f, Qt as p, Rn as m, Rt as h, Sn as ee, T as g, Tn as _, Tt as v, Un as y, Ut as te, Vn as b, Vt as ne, W as re, Wn as x, Wt as S, Yt as ie, _n as ae, a as oe, an as se, b as ce, bn as le, cn as C, dn as ue, dt as w, en as de, et as T, f as et, hn as tt, i as nt, in as rt, jn as it, kn as E, l as at, lt as ot, n as D, on as O, pn as st, qt as k, r as ct, s as lt, sn as A, t as j, tn as M, u as ut, vn as N, wt as dt, xn as P, zn as F, zt as I } from "./shared.js";
+import { c as en, o as tn, s as nn, t as L } from "./contacts.js";
 // src/history/i18n.ts
-var F = oe({
+var R = f({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -71,8 +72,11 @@ var F = oe({
 	"sum.coached": "{agents}, coached by {coaches}",
 	"sum.messages": "Messages",
 	"sum.person": "Contact",
-	"status.zone": "Times in {zone}"
-}, { de: () => lt(() => import("./history-de.js"), [], import.meta.url) }), I = [
+	"status.zone": "Times in {zone}",
+	"contacts.title": "Contacts",
+	"contacts.open": "Contact",
+	"sum.tags": "Tags"
+}, { de: () => r(() => import("./history-de.js"), [], import.meta.url) }), z = [
 	"from",
 	"to",
 	"contact",
@@ -81,117 +85,149 @@ var F = oe({
 	"service",
 	"state",
 	"disposition"
-], dt = [
+], rn = [
 	"open",
 	"offline",
 	"closed"
-], L = /^\d{4}-\d{2}-\d{2}$/;
-function en(e, t = 0) {
-	if (!L.test(e)) return null;
+], B = /^\d{4}-\d{2}-\d{2}$/;
+function an(e, t = 0) {
+	if (!B.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function R(e) {
+function V(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function tn(e) {
+function on(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${R(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${V(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
-function z(e, t) {
-	let n = en(t, +(e === "to"));
-	return n ? tn(n) : "";
+function H(e, t) {
+	let n = an(t, +(e === "to"));
+	return n ? on(n) : "";
 }
-function B(e, t) {
-	if (L.test(t)) return t;
+function U(e, t) {
+	if (B.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : R(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : V(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function nn(e) {
+function sn(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function V(e) {
+function W(e) {
 	let t = new URLSearchParams();
-	for (let n of I) {
+	for (let n of z) {
 		let r = e[n];
 		if (r) {
 			if (n === "contact") {
-				let [e, n] = nn(r);
+				let [e, n] = sn(r);
 				t.set(`contact.${e}`, n);
-			} else L.test(r) && (n === "from" || n === "to") ? t.set(n, z(n, r)) : t.set(n, r);
+			} else B.test(r) && (n === "from" || n === "to") ? t.set(n, H(n, r)) : t.set(n, r);
 		}
 	}
 	return t;
 }
-function H({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(L.test(t) && t === e);
+function G({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(B.test(t) && t === e);
 }
 // src/history/finder/Chips.tsx
-var U = (e, t) => {
-	let n = B(e, t);
-	if (!n) return t;
-	let r = new Date(`${n}T12:00:00`), i = {
+var K = (e, n) => {
+	let r = U(e, n);
+	if (!r) return n;
+	let i = new Date(`${r}T12:00:00`), a = {
 		day: "numeric",
 		month: "short",
-		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
+		...i.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(_.value, i).format(r);
+	return new Intl.DateTimeFormat(t.value, a).format(i);
 };
-function rn(e, t) {
+function cn(e, t) {
 	switch (e) {
-		case "from": return F("filter.fromIs", { day: U("from", t) });
-		case "to": return F("filter.toIs", { day: U("to", t) });
-		case "agent": return T(t);
-		case "queue": return c(t);
-		case "service": return P(t);
+		case "from": return R("filter.fromIs", { day: K("from", t) });
+		case "to": return R("filter.toIs", { day: K("to", t) });
+		case "agent": return I(t);
+		case "queue": return S(t);
+		case "service": return k(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? F(`state.${t}`) : t;
-		case "disposition": return p(t);
+		].includes(t) ? R(`state.${t}`) : t;
+		case "disposition": return o(t);
 		default: return t;
 	}
 }
-function an() {
-	let e = E.value;
-	return n(s, { children: I.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let r = rn(t, e[t] ?? ""), i = F("filter.away", { filter: `${F(`filter.${t}`)} ${N(r)}` });
-		return n("button", {
+function ln() {
+	let e = D.value;
+	return h(x, { children: z.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let n = cn(t, e[t] ?? ""), r = R("filter.away", { filter: `${R(`filter.${t}`)} ${E(n)}` });
+		return h("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": i,
-			title: i,
-			onClick: () => A({ [t]: "" }, { step: !0 }),
-			children: [n("span", {
+			"aria-label": r,
+			title: r,
+			onClick: () => j({ [t]: "" }, { step: !0 }),
+			children: [h("span", {
 				dir: "auto",
-				children: r
-			}), n(ot, { size: "small" })]
+				children: n
+			}), h(ot, { size: "small" })]
 		}, t);
 	}) });
 }
+// src/history/finder/Contacts.tsx
+function un({ text: e }) {
+	let { contacts: t } = tn(e), r = u(null), i = () => r.value = null;
+	return h(x, { children: [t.length > 0 && h("ul", {
+		class: "contact-hits",
+		"aria-label": R("contacts.title"),
+		children: t.map((e) => h("li", { children: h("button", {
+			type: "button",
+			class: "button bare",
+			onClick: () => r.value = e,
+			children: [
+				h(n, {}),
+				h("b", {
+					class: "cut",
+					dir: "auto",
+					children: en(e)
+				}),
+				h("span", {
+					class: "cut soft",
+					dir: "auto",
+					children: nn(e)
+				})
+			]
+		}) }, e.contact_id))
+	}), r.value && h(L, {
+		summary: r.value,
+		onOpen: ({ session: e }) => {
+			i(), j({ session: e }, { step: !0 });
+		},
+		onClose: i
+	})] });
+}
 // src/history/finder/Filters.tsx
-function on() {
-	return n(b, {
-		label: F("filter.add"),
-		icon: le,
+function dn() {
+	return h(l, {
+		label: R("filter.add"),
+		icon: dt,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: n(sn, { held: E.value }, JSON.stringify(E.value))
+		children: h(er, { held: D.value }, JSON.stringify(D.value))
 	});
 }
-function sn({ held: e }) {
-	let t = M(e.agent ? T(e.agent) : ""), r = M(""), i = h.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function er({ held: t }) {
+	let n = u(t.agent ? I(t.agent) : ""), r = u(""), i = ne.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), d = F("filter.any"), f = (e) => {
-		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = ut(a, i);
+	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), c = R("filter.any"), l = (e) => {
+		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = re(a, i);
 		if (i && a.length && !o) {
-			r.value = F("filter.unknown", { name: N(i) });
+			r.value = R("filter.unknown", { name: E(i) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
@@ -201,404 +237,405 @@ function sn({ held: e }) {
 			"state",
 			"disposition"
 		].map((e) => [e, n(e)]);
-		A({
+		j({
 			...Object.fromEntries(s),
-			from: z("from", n("from")),
-			to: z("to", n("to")),
+			from: H("from", n("from")),
+			to: H("to", n("to")),
 			agent: o?.value ?? i,
 			session: ""
 		}, { step: !0 });
 	};
-	return n("form", {
-		"aria-label": F("filter.title"),
+	return h("form", {
+		"aria-label": R("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), f(e.currentTarget);
+			e.preventDefault(), l(e.currentTarget);
 		},
 		children: [
-			n("div", {
+			h("div", {
 				class: "two",
-				children: [n(l, {
-					label: F("filter.from"),
+				children: [h(T, {
+					label: R("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: B("from", e.from ?? "")
-				}), n(l, {
-					label: F("filter.to"),
+					defaultValue: U("from", t.from ?? "")
+				}), h(T, {
+					label: R("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: B("to", e.to ?? "")
+					defaultValue: U("to", t.to ?? "")
 				})]
 			}),
-			u.value && n(cn, {
+			de.value && h(tr, {
 				agents: a,
-				text: t,
+				text: n,
 				trouble: r
 			}),
-			n("div", {
+			h("div", {
 				class: "two",
 				children: [
-					n(W, {
+					h(q, {
 						name: "queue",
-						held: e,
-						any: d,
-						all: i?.queues.map(({ queue: e }) => [e, c(e)])
+						held: t,
+						any: c,
+						all: i?.queues.map(({ queue: e }) => [e, S(e)])
 					}),
-					n(W, {
+					h(q, {
 						name: "service",
-						held: e,
-						any: d,
-						all: i?.services.map(({ service: e }) => [e, P(e)])
+						held: t,
+						any: c,
+						all: i?.services.map(({ service: e }) => [e, k(e)])
 					}),
-					n(W, {
+					h(q, {
 						name: "state",
-						held: e,
-						any: d,
-						all: dt.map((e) => [e, F(`state.${e}`)])
+						held: t,
+						any: c,
+						all: rn.map((e) => [e, R(`state.${e}`)])
 					}),
-					n(W, {
+					h(q, {
 						name: "disposition",
-						held: e,
-						any: d,
-						all: s.length ? s.map((e) => [e, p(e)]) : void 0
+						held: t,
+						any: c,
+						all: s.length ? s.map((e) => [e, o(e)]) : void 0
 					})
 				]
 			}),
-			n(o, {
+			h(e, {
 				type: "submit",
 				primary: !0,
-				children: F("filter.go")
+				children: R("filter.go")
 			})
 		]
 	});
 }
-function cn({ agents: e, text: t, trouble: r }) {
-	return n(d, {
+function tr({ agents: e, text: t, trouble: n }) {
+	return h(s, {
 		name: "agent",
-		label: F("filter.agent"),
+		label: R("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
-			t.value = e, r.value = "";
+			t.value = e, n.value = "";
 		},
-		trouble: r.value
+		trouble: n.value
 	});
 }
-function W({ name: e, held: t, any: r, all: i }) {
-	let a = t[e] ?? "", o = F(`filter.${e}`);
-	if (!i) return n(l, {
-		label: o,
+function q({ name: e, held: t, any: n, all: r }) {
+	let i = t[e] ?? "", a = R(`filter.${e}`);
+	if (!r) return h(T, {
+		label: a,
 		name: e,
-		defaultValue: a
+		defaultValue: i
 	});
-	let s = i.map(([e = "", t = e]) => ({
+	let o = r.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return a && !s.some((e) => e.value === a) && s.push({
-		value: a,
-		label: a
-	}), n(l, {
-		label: o,
+	return i && !o.some((e) => e.value === i) && o.push({
+		value: i,
+		label: i
+	}), h(T, {
+		label: a,
 		name: e,
-		choices: s,
-		emptyLabel: r,
-		value: a
-	}, s.length);
+		choices: o,
+		emptyLabel: n,
+		value: i
+	}, o.length);
 }
 // src/history/opening.ts
-var ln = 20, un = 5, dn = 3, er = 200;
-function G(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => v(e) && t.some(({ party: t }) => t === e.by));
+var nr = 20, rr = 5, ir = 3, ar = 200;
+function or(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => g(e) && t.some(({ party: t }) => t === e.by));
 	return {
 		nick: t[0]?.nick ?? "",
-		text: ((n && v(n)) ?? "").slice(0, er)
+		text: ((n && g(n)) ?? "").slice(0, ar)
 	};
 }
-async function tr(e, t) {
+async function sr(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < un && t(); r += 1) {
-		let t = await x("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < rr && t(); r += 1) {
+		let t = await p("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: ln,
+				limit: nr,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || G(n).text) break;
+		if (n.push(...t.events), !t.more || or(n).text) break;
 		i = t.next;
 	}
-	return G(n);
+	return or(n);
 }
-var K = [], q = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", nr = [
+var J = [], cr = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", lr = [
 	"new",
 	"open",
 	"offline"
 ];
-function rr({ head: t }) {
-	let { session: r, service: a, queue: o, agents: s, disposition: l, started: u, messages: d, state: f } = t, m = M(null);
-	i(() => {
-		let t = !0;
-		return function(t, n) {
-			let r = (K.length < dn ? Promise.resolve() : K.shift() ?? Promise.resolve()).then(() => e(() => tr(t, n))).catch(() => null);
-			return K.push(r), r;
-		}(r, () => t).then((e) => {
-			t && e && (m.value = e);
+function ur({ head: e }) {
+	let { session: t, service: n, queue: r, agents: i, disposition: a, started: s, messages: c, state: l } = e, d = u(null);
+	y(() => {
+		let e = !0;
+		return function(e, t) {
+			let n = (J.length < ir ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => A(() => sr(e, t))).catch(() => null);
+			return J.push(n), n;
+		}(t, () => e).then((t) => {
+			e && t && (d.value = t);
 		}), () => {
-			t = !1;
+			e = !1;
 		};
-	}, [r, d]);
-	let h = E.value.session === r, g = `?${new URLSearchParams({
-		...E.value,
-		session: r
-	})}`, _ = o ? c(o) : P(a), v = l && p(l) || (nr.includes(f) ? F(`state.${f}`) : ""), y = ce(u, Date.now()) < 2;
-	return n("li", { children: n("a", {
+	}, [t, c]);
+	let f = D.value.session === t, p = `?${new URLSearchParams({
+		...D.value,
+		session: t
+	})}`, m = r ? S(r) : k(n), g = a && o(a) || (lr.includes(l) ? R(`state.${l}`) : ""), v = le(s, Date.now()) < 2;
+	return h("li", { children: h("a", {
 		class: "hit",
-		href: g,
-		"aria-current": h ? "true" : void 0,
+		href: p,
+		"aria-current": f ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), A({ session: r }, { step: !E.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), j({ session: t }, { step: !D.value.session }));
 		},
 		children: [
-			n("b", {
+			h("b", {
 				class: "cut",
 				dir: "auto",
-				children: q(t, m.value?.nick) || F("finds.customer")
+				children: cr(e, d.value?.nick) || R("finds.customer")
 			}),
-			n("time", {
-				dateTime: u,
-				title: tt(u),
-				children: y ? `${j(u)}, ${S(u)}` : j(u)
+			h("time", {
+				dateTime: s,
+				title: ee(s),
+				children: v ? `${N(s)}, ${_(s)}` : N(s)
 			}),
-			n("span", {
+			h("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: m.value?.text
+				children: d.value?.text
 			}),
-			n("span", {
+			h("span", {
 				class: "cut",
-				children: [_, s.map(T).join(", ")].filter(Boolean).join(", ")
+				children: [m, i.map(I).join(", ")].filter(Boolean).join(", ")
 			}),
-			n("span", {
+			h("span", {
 				class: "end",
 				dir: "auto",
-				children: v || F("finds.messages", { count: d })
+				children: g || R("finds.messages", { count: c })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var ir = 500, ar = 1e6, J = t(null);
-async function Y(e) {
+var dr = 500, ei = 1e6, Y = m(null);
+async function X(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${O.peek()?.token ?? ""}` }, r = await fetch(new URL(e, rt), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${M.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ue), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new g(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new g(r?.status ?? 0);
-		await ie(250 * 2 ** t);
+		if (r && r.status < 500 && r.status !== 429) throw new O(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new O(r?.status ?? 0);
+		await st(250 * 2 ** t);
 	}
 }
-var or = (e) => Y(`${e}&bom=true`).catch((t) => t instanceof g && !t.retryable ? Y(e) : Promise.reject(t));
-function X(e, t, n) {
+var ti = (e) => X(`${e}&bom=true`).catch((t) => t instanceof O && !t.retryable ? X(e) : Promise.reject(t));
+function Z(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
 		href: r,
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var sr = (e) => e.slice(e.indexOf("\n") + 1), cr = (e) => e.split("\n").length - 1;
-async function lr(e, t) {
-	J.value = { rows: 0 };
-	let n = V(e);
-	n.set("limit", String(ir)), n.set("format", t);
+var ni = (e) => e.slice(e.indexOf("\n") + 1), ri = (e) => e.split("\n").length - 1;
+async function ii(e, t) {
+	Y.value = { rows: 0 };
+	let n = W(e);
+	n.set("limit", String(dr)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? or : Y)(`v1/records?${n}`), o;
-			if (J.value === null) return !1;
+			let a = await (i && t === "csv" ? ti : X)(`v1/records?${n}`), o;
+			if (Y.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : sr(t)), o = cr(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : ni(t)), o = ri(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (J.value = { rows: J.value.rows + o }, J.value.rows >= ar) break;
+			if (Y.value = { rows: Y.value.rows + o }, Y.value.rows >= ei) break;
 		}
-		return t === "csv" ? X(r, "text/csv;charset=utf-8", "conversations.csv") : X([
+		return t === "csv" ? Z(r, "text/csv;charset=utf-8", "conversations.csv") : Z([
 			"[\n",
 			r.join(",\n"),
 			"\n]\n"
 		], "application/json", "conversations.json"), !0;
 	} finally {
-		J.value = null;
+		Y.value = null;
 	}
 }
-async function ur(e, t) {
-	let n = await Y(`v1/records/${e}/transcript?format=${t}`);
-	X([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
+async function ai(e, t) {
+	let n = await X(`v1/records/${e}/transcript?format=${t}`);
+	Z([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function dr() {
-	let e = M(!1), t = (t) => {
-		e.value = !1, lr(E.value, t).catch(() => e.value = !0);
+function oi() {
+	let t = u(!1), n = (e) => {
+		t.value = !1, ii(D.value, e).catch(() => t.value = !0);
 	};
-	return J.value ? n("span", {
+	return Y.value ? h("span", {
 		class: "row",
 		role: "status",
-		children: [F("save.goes", { count: J.value.rows }), n(o, {
+		children: [R("save.goes", { count: Y.value.rows }), h(e, {
 			bare: !0,
 			small: !0,
-			onClick: () => J.value = null,
-			children: F("save.stop")
+			onClick: () => Y.value = null,
+			children: R("save.stop")
 		})]
-	}) : n(s, { children: [e.value && n("span", {
+	}) : h(x, { children: [t.value && h("span", {
 		role: "alert",
-		children: F("save.failed")
-	}), n(b, {
-		label: F("save.title"),
-		icon: k,
+		children: R("save.failed")
+	}), h(l, {
+		label: R("save.title"),
+		icon: w,
 		worded: !0,
-		children: [n(o, {
+		children: [h(e, {
 			bare: !0,
-			onClick: () => t("csv"),
-			children: F("save.csv")
-		}), n(o, {
+			onClick: () => n("csv"),
+			children: R("save.csv")
+		}), h(e, {
 			bare: !0,
-			onClick: () => t("json"),
-			children: F("save.json")
+			onClick: () => n("json"),
+			children: R("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Finder.tsx
-function ei({ finds: e }) {
-	let t = e.heads.value, r = e.state.value, i = r === "all" || r === "more";
-	return n("section", {
+function si({ finds: e }) {
+	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
+	return h("section", {
 		class: "finder",
-		"aria-label": F("finds.title"),
+		"aria-label": R("finds.title"),
 		children: [
-			n(ti, {}),
-			n("div", {
+			h(ci, {}),
+			c() && h(un, { text: D.value.contact ?? "" }),
+			h("div", {
 				class: "chips",
-				children: [n(an, {}), n(on, {})]
+				children: [h(ln, {}), h(dn, {})]
 			}),
-			n("div", {
+			h("div", {
 				class: "count-line",
-				children: [n("span", {
+				children: [h("span", {
 					role: "status",
-					children: [i && t.length > 0 && F(r === "all" ? "finds.all" : "finds.some", { count: t.length }), r === "asks" && F(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && n(dr, {})]
+					children: [r && t.length > 0 && R(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && R(e.isSlow.value ? "finds.slow" : "finds.asks")]
+				}), t.length > 0 && h(oi, {})]
 			}),
-			n("div", {
+			h("div", {
 				class: "roll-list",
 				children: [
-					n(ni, { finds: e }),
-					n("ul", { children: t.map((e) => n(rr, { head: e }, e.session)) }),
-					r === "more" && n(ri, { finds: e })
+					h(li, { finds: e }),
+					h("ul", { children: t.map((e) => h(ur, { head: e }, e.session)) }),
+					n === "more" && h(ui, { finds: e })
 				]
 			})
 		]
 	});
 }
-function ti() {
-	let e = m(null), t = E.value.contact ?? "";
-	i(() => {
-		e.current && e.current.value !== t && (e.current.value = t);
-	}, [t]);
-	let r = () => A({
-		contact: e.current?.value.trim() ?? "",
+function ci() {
+	let t = b(null), n = D.value.contact ?? "";
+	y(() => {
+		t.current && t.current.value !== n && (t.current.value = n);
+	}, [n]);
+	let r = () => j({
+		contact: t.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return n("form", {
+	return h("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
 			e.preventDefault(), r();
 		},
 		children: [
-			n(ct, {}),
-			n("input", {
-				ref: e,
+			h(i, {}),
+			h("input", {
+				ref: t,
 				type: "search",
 				dir: "auto",
-				"aria-label": F("find.label"),
-				placeholder: F("find.hint"),
+				"aria-label": R("find.label"),
+				placeholder: R("find.hint"),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && t && r();
+					!e.value && n && r();
 				}
 			}),
-			n(o, {
+			h(e, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: F("find.go")
+				children: R("find.go")
 			})
 		]
 	});
 }
-function ni({ finds: e }) {
-	let t = I.some((e) => E.value[e]), r = t && n(o, {
-		onClick: () => A(Object.fromEntries(I.map((e) => [e, ""])), { step: !0 }),
-		children: F("filter.allAway")
+function li({ finds: t }) {
+	let n = z.some((e) => D.value[e]), r = n && h(e, {
+		onClick: () => j(Object.fromEntries(z.map((e) => [e, ""])), { step: !0 }),
+		children: R("filter.allAway")
 	});
-	if (H(E.value)) return n(Z, {
-		title: F("finds.backwards"),
-		how: F("finds.backwardsHow"),
+	if (G(D.value)) return h(Q, {
+		title: R("finds.backwards"),
+		how: R("finds.backwardsHow"),
 		more: r
 	});
-	if (e.state.value === "refused") {
-		let { detail: t = "", title: i = "" } = e.refusal.value ?? {}, a = F("finds.refusedHow", { detail: N((t || i).replace(/\.$/, "")) });
-		return n(Z, {
-			title: F("finds.refused"),
-			how: a,
+	if (t.state.value === "refused") {
+		let { detail: e = "", title: n = "" } = t.refusal.value ?? {}, i = R("finds.refusedHow", { detail: E((e || n).replace(/\.$/, "")) });
+		return h(Q, {
+			title: R("finds.refused"),
+			how: i,
 			more: r
 		});
 	}
-	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
-	let i = t ? "none" : "empty";
-	return n(Z, {
-		title: F(`finds.${i}`),
-		how: F(`finds.${i}How`),
+	if (t.state.value !== "all" || t.heads.value.length > 0) return null;
+	let i = n ? "none" : "empty";
+	return h(Q, {
+		title: R(`finds.${i}`),
+		how: R(`finds.${i}How`),
 		more: r
 	});
 }
-function Z({ title: e, how: t, more: r }) {
-	return n("div", {
+function Q({ title: e, how: t, more: n }) {
+	return h("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			n("p", { children: n("b", { children: e }) }),
-			n("p", { children: t }),
-			r
+			h("p", { children: h("b", { children: e }) }),
+			h("p", { children: t }),
+			n
 		]
 	});
 }
-function ri({ finds: e }) {
-	let t = m(null);
-	return i(() => {
-		if (!t.current) return;
-		let n = new IntersectionObserver(([t]) => {
-			t?.isIntersecting && e.more();
+function ui({ finds: t }) {
+	let n = b(null);
+	return y(() => {
+		if (!n.current) return;
+		let e = new IntersectionObserver(([e]) => {
+			e?.isIntersecting && t.more();
 		});
-		return n.observe(t.current), () => n.disconnect();
-	}, []), n("div", {
-		ref: t,
+		return e.observe(n.current), () => e.disconnect();
+	}, []), h("div", {
+		ref: n,
 		class: "more",
-		children: n(o, {
+		children: h(e, {
 			bare: !0,
-			onClick: () => void e.more(),
-			children: F("finds.more")
+			onClick: () => void t.more(),
+			children: R("finds.more")
 		})
 	});
 }
 // src/history/finds.ts
-var ii = 50, ai = class {
+var di = 50, ea = class {
 	constructor() {
-		C(this, "heads", t([])), C(this, "state", t("asks")), C(this, "refusal", t(null)), C(this, "isSlow", t(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
+		C(this, "heads", m([])), C(this, "state", m("asks")), C(this, "refusal", m(null)), C(this, "isSlow", m(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
 	}
 	async search(e) {
-		let t = V(e).toString();
+		let t = W(e).toString();
 		t === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (this.asked = t, this.cursor = null, await this.load());
 	}
 	async more() {
@@ -606,30 +643,52 @@ var ii = 50, ai = class {
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: t, cursor: n } = this;
+		let { turn: e, cursor: t } = this;
 		this.state.value = "asks";
-		let r = Object.fromEntries(new URLSearchParams(this.asked));
+		let n = Object.fromEntries(new URLSearchParams(this.asked));
 		try {
-			let i = await e(() => x("GET /v1/records", { query: {
-				...r,
-				limit: ii,
-				cursor: n ?? void 0
+			let r = await A(() => p("GET /v1/records", { query: {
+				...n,
+				limit: di,
+				cursor: t ?? void 0
 			} }), () => {
-				if (t === this.turn) this.isSlow.value = !0;
-				else throw new g(499);
+				if (e === this.turn) this.isSlow.value = !0;
+				else throw new O(499);
 			});
-			if (t !== this.turn) return;
-			let a = new Set(n ? this.heads.peek().map(({ session: e }) => e) : []);
-			this.heads.value = [...n ? this.heads.peek() : [], ...i.records.filter(({ session: e }) => !a.has(e))], this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (e) {
-			if (!(e instanceof g) || t !== this.turn) return;
-			e.status === 401 && ee(e.code), this.refusal.value = e.details, this.heads.value = [], this.state.value = "refused";
+			if (e !== this.turn) return;
+			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
+			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (t) {
+			if (!(t instanceof O) || e !== this.turn) return;
+			t.status === 401 && rt(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
 		} finally {
-			t === this.turn && (this.isSlow.value = !1);
+			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, Q = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function oi(e) {
+};
+// src/history/sheet/ContactButton.tsx
+function ta({ id: t, name: r }) {
+	let i = u(!1), a = () => i.value = !1;
+	return h(x, { children: [h(e, {
+		bare: !0,
+		icon: n,
+		onClick: () => i.value = !0,
+		children: R("contacts.open")
+	}), i.value && h(L, {
+		summary: {
+			contact_id: t,
+			names: [r],
+			identifiers: []
+		},
+		onOpen: ({ session: e }) => {
+			a(), j({ session: e }, { step: !0 });
+		},
+		onClose: a
+	})] });
+}
+// src/history/sheet/sum.ts
+var na = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function ra(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -649,167 +708,172 @@ function oi(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = Q(n, r || o)), r && (t.talked = Q(r, o)), t;
+	return n && (t.waited = na(n, r || o)), r && (t.talked = na(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function si({ session: e }) {
-	let t = M(null), r = M(null), a = M(0);
-	i(() => {
-		let n = e !== "";
-		return r.value = null, t.peek()?.head.session !== e && (t.value = null), n && Promise.all([x("GET /v1/records/{session}", { path: { session: e } }), nt(e)]).then(([e, r]) => {
-			n && (t.value = {
-				head: e,
+function ia({ session: t }) {
+	let n = u(null), r = u(null), i = u(0);
+	y(() => {
+		let e = t !== "";
+		return r.value = null, n.peek()?.head.session !== t && (n.value = null), e && Promise.all([p("GET /v1/records/{session}", { path: { session: t } }), ct(t)]).then(([t, r]) => {
+			e && (n.value = {
+				head: t,
 				model: r,
 				at: Date.now()
 			});
-		}, (e) => {
-			let t = !(e instanceof g) || e.retryable;
-			n && (r.value = t ? "silent" : "gone");
+		}, (t) => {
+			let n = !(t instanceof O) || t.retryable;
+			e && (r.value = n ? "silent" : "gone");
 		}), () => {
-			n = !1;
+			e = !1;
 		};
-	}, [e, a.value]);
-	let s = () => a.value += 1, { value: c } = t;
-	return n("section", {
+	}, [t, i.value]);
+	let a = () => i.value += 1, { value: o } = n;
+	return h("section", {
 		class: "sheet",
-		"aria-label": F("sheet.title"),
-		children: c ? n(ci, {
-			read: c,
-			onAgain: s
-		}, c.at) : n("div", {
+		"aria-label": R("sheet.title"),
+		children: o ? h(aa, {
+			read: o,
+			onAgain: a
+		}, o.at) : h("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && n(o, {
+				t && h(e, {
 					bare: !0,
 					class: "back",
-					onClick: () => A({ session: "" }),
-					children: F("sheet.back")
+					onClick: () => j({ session: "" }),
+					children: R("sheet.back")
 				}),
-				n("p", { children: F(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				r.value === "silent" && n(o, {
-					onClick: s,
-					children: F("sheet.again")
+				h("p", { children: R(r.value ? `sheet.${r.value}` : t ? "sheet.loads" : "sheet.choose") }),
+				r.value === "silent" && h(e, {
+					onClick: a,
+					children: R("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ci({ read: { head: e, model: t, at: r }, onAgain: i }) {
-	let { session: a, started: l, queue: u, service: d, state: f } = e, p = oi(t.events.value), m = q(e, p.nick) || F("finds.customer"), h = u ? c(u) : P(d);
-	return n(s, { children: [
-		n("header", { children: [
-			n(o, {
+function aa({ read: { head: t, model: n, at: r }, onAgain: i }) {
+	let { session: a, started: o, queue: s, service: u, state: d } = t, f = ra(n.events.value), p = cr(t, f.nick) || R("finds.customer"), m = s ? S(s) : k(u);
+	return h(x, { children: [
+		h("header", { children: [
+			h(e, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: F("sheet.back"),
-				onClick: () => A({ session: "" }),
-				children: n(ne, { class: "back-arrow" })
+				iconLabel: R("sheet.back"),
+				onClick: () => j({ session: "" }),
+				children: h(v, { class: "back-arrow" })
 			}),
-			n("h2", {
+			h("h2", {
 				class: "cut",
 				dir: "auto",
-				children: m
+				children: p
 			}),
-			n("span", {
+			h("span", {
 				class: "soft cut grow",
 				children: [
-					h,
-					j(l),
-					S(l)
+					m,
+					N(o),
+					_(o)
 				].join(", ")
 			}),
-			n(b, {
-				label: F("save.title"),
-				icon: k,
+			c() && de.value && h(ta, {
+				id: t.contact_id,
+				name: p
+			}),
+			h(l, {
+				label: R("save.title"),
+				icon: w,
 				worded: !0,
-				children: ["json", "xml"].map((e) => n(o, {
+				children: ["json", "xml"].map((t) => h(e, {
 					bare: !0,
-					onClick: () => void ur(a, e).catch(i),
-					children: F("save.one", { kind: e.toUpperCase() })
-				}, e))
+					onClick: () => void ai(a, t).catch(i),
+					children: R("save.one", { kind: t.toUpperCase() })
+				}, t))
 			})
 		] }),
-		n(li, {
-			head: e,
-			all: p
+		h(oa, {
+			head: t,
+			all: f
 		}),
-		f !== "closed" && n("p", {
+		d !== "closed" && h("p", {
 			class: "notice",
-			children: [n("span", {
+			children: [h("span", {
 				class: "grow",
-				children: F("sheet.open", { time: et(r) })
-			}), n(o, {
+				children: R("sheet.open", { time: ae(r) })
+			}), h(e, {
 				small: !0,
 				onClick: i,
-				children: F("sheet.reread")
+				children: R("sheet.reread")
 			})]
 		}),
-		n(ae, {
-			model: t,
-			describe: re,
-			author: ue,
-			whisper: (e, t) => it(e.event, t)
+		h(ce, {
+			model: n,
+			describe: oe,
+			author: nt,
+			whisper: (e, t) => lt(e.event, t)
 		})
 	] });
 }
-function li({ head: e, all: t }) {
-	let r = (e) => e.map((e) => N(T(e))).join(", "), i = t.coaches.length ? F("sum.coached", {
-		agents: r(t.agents),
-		coaches: r(t.coaches)
-	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
-		["sum.waited", t.waited === null ? "" : D(t.waited)],
-		["sum.talked", t.talked === null ? "" : D(t.talked)],
-		["sum.result", p(e.disposition ?? t.result)],
-		["sum.by", i],
-		["sum.person", a.map(([, e]) => N(e)).join(", ")]
+function oa({ head: e, all: t }) {
+	let n = (e) => e.map((e) => E(I(e))).join(", "), r = t.coaches.length ? R("sum.coached", {
+		agents: n(t.agents),
+		coaches: n(t.coaches)
+	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
+		["sum.waited", t.waited === null ? "" : P(t.waited)],
+		["sum.talked", t.talked === null ? "" : P(t.talked)],
+		["sum.result", o(e.disposition ?? t.result)],
+		["sum.by", r],
+		["sum.tags", (e.tags ?? []).map(ie).join(", ")],
+		["sum.person", i.map(([, e]) => E(e)).join(", ")]
 	];
-	return o.every(([, e]) => !e) ? null : n("dl", {
+	return a.every(([, e]) => !e) ? null : h("dl", {
 		class: "figures",
-		children: o.filter(([, e]) => e).map(([e, t]) => n("div", { children: [n("dt", { children: F(e) }), n("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => h("div", { children: [h("dt", { children: R(e) }), h("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function ui({ who: e }) {
-	let t = w(() => new de(e, {
-		store: new te("sessionStorage", "holdfast.history."),
+function sa({ who: e }) {
+	let n = F(() => new at(e, {
+		store: new se("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void a()
-	}), []), r = w(() => new ai(), []);
-	i(() => (t.start(), () => t.stop()), []), y(() => {
-		H(E.value) || r.search(E.value);
+		onConnect: () => void te()
+	}), []), r = F(() => new ea(), []);
+	y(() => (n.start(), () => n.stop()), []), d(() => {
+		G(D.value) || r.search(D.value);
 	});
-	let o = E.value.session ?? "";
-	return n(se, {
+	let i = D.value.session ?? "";
+	return h(et, {
 		page: "history",
-		socket: t,
-		status: n("span", { children: F("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(_.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
-			return n === t ? t : `${n} (${t})`;
+		socket: n,
+		status: h("span", { children: R("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(t.value, { timeZoneName: "short" }), n = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: r } = e.resolvedOptions();
+			return r === n ? n : `${r} (${n})`;
 		}() }) }),
-		children: n("main", {
-			class: `past ${o ? "reads" : ""}`,
+		children: h("main", {
+			class: `past ${i ? "reads" : ""}`,
 			children: [
-				n("h1", {
+				h("h1", {
 					class: "unseen",
-					children: F("title")
+					children: R("title")
 				}),
-				n(ei, { finds: r }),
-				n(si, { session: o })
+				h(si, { finds: r }),
+				h(ia, { session: i })
 			]
 		})
 	});
 }
 // src/history/main.tsx
 var $ = document.getElementById("page");
-await r(navigator.languages, at), $ && f(n(
+await it(navigator.languages, tt), $ && a(h(
 	// src/history/History.tsx
 	function() {
-		let e = O.value;
-		return e ? n(ui, { who: e }, e.agent) : n(st, {});
+		let e = M.value;
+		return e ? h(sa, { who: e }, e.agent) : h(ut, {});
 	},
 	{}
 ), $);

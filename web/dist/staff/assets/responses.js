@@ -1,6 +1,6 @@
-import { $ as e, An as t, At as n, B as r, Cn as i, Fn as a, Ft as o, G as s, Gt as c, I as l, In as u, K as d, Ln as f, Nt as p, Qt as m, Wt as h, Zt as g, an as _, bn as v, dt as y, en as b, f as x, gt as ee, hn as S, jn as C, l as w, nn as T, on as E, qt as D, sn as O, tt as k, u as A, wn as j, yn as M } from "./shared.js";
+import { $ as e, $t as t, B as n, Cn as r, Dn as i, G as a, Gn as o, Mn as s, On as c, Qt as l, Rn as u, Rt as d, Un as f, Ut as p, Vt as m, Wn as h, an as g, cn as _, et as v, f as y, hn as b, jn as x, l as S, lt as C, mn as w, on as T, pn as E, st as D, tn as O, u as k, un as ee, wt as A, yt as j, zn as M } from "./shared.js";
 // src/responses/i18n.ts
-var N = v({
+var N = c({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = v({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => M(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => i(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -47,32 +47,32 @@ var N = v({
 	"zh"
 ];
 function F({ wording: e, onChange: t }) {
-	let r = (n, r) => t({ text: {
+	let n = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return n(u, { children: [
-		Object.entries(e.text).map(([e, t]) => n(d, {
+	return d(h, { children: [
+		Object.entries(e.text).map(([e, t]) => d(v, {
 			lines: 4,
-			label: e ? N("text.in", { language: S(e) }) : N("text"),
+			label: e ? N("text.in", { language: r(e) }) : N("text"),
 			value: t,
-			onInput: ({ currentTarget: t }) => r(e, t.value)
+			onInput: ({ currentTarget: t }) => n(e, t.value)
 		}, e)),
-		n("div", {
+		d("div", {
 			class: "row wraps",
-			children: [n("select", {
+			children: [d("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
-				children: [n("option", {
+				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
+				children: [d("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => n("option", {
+				}), P.filter((t) => !(t in e.text)).map((e) => d("option", {
 					value: e,
-					children: S(e)
+					children: r(e)
 				}, e))]
-			}), n("p", {
+			}), d("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,40 +80,40 @@ function F({ wording: e, onChange: t }) {
 				})
 			})]
 		}),
-		n("div", {
+		d("div", {
 			class: "pair",
-			children: [n(d, {
+			children: [d(v, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), n(d, {
+			}), d(v, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		n(I, {
+		d(I, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function I({ wording: { units: e = [] }, onChange: t }) {
-	let r = new Map(p.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return n("fieldset", { children: [n("legend", { children: [
-		n("b", { children: N("units") }),
+function I({ wording: { units: e = [] }, onChange: n }) {
+	let r = new Map(m.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
+	return d("fieldset", { children: [d("legend", { children: [
+		d("b", { children: N("units") }),
 		" ",
-		c.value && n("span", {
+		t.value && d("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), n("div", {
+	] }), d("div", {
 		class: "row wraps",
-		children: [...new Set([...r.keys(), ...e])].map((t) => n("label", {
+		children: [...new Set([...r.keys(), ...e])].map((t) => d("label", {
 			class: "row",
-			children: [n("input", {
+			children: [d("input", {
 				type: "checkbox",
 				checked: e.includes(t),
 				onChange: () => i(t)
@@ -154,7 +154,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
 	constructor(e) {
-		R(this, K), b(this, "entries", t(null)), b(this, "drafts", t(new Map())), z(this, G, void 0), V(G, this, new g("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+		R(this, K), _(this, "entries", u(null)), _(this, "drafts", u(new Map())), z(this, G, void 0), V(G, this, new g("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,7 +164,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await h("GET /v1/responses/entries", {});
+		let e = await l("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
@@ -173,8 +173,8 @@ var U = 6, W = (e) => JSON.stringify(e && [
 			let r = W(this.entry(e)?.wording ?? null);
 			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof m && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
-			await _(T(r));
+			if (!(e instanceof T && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
+			await E(ee(r));
 		}
 	}
 };
@@ -185,10 +185,10 @@ async function J(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? h("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? l("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : h("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : l("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -203,8 +203,8 @@ async function J(e, t) {
 }
 // src/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof m)) throw e;
-	return e.code === "malformed_field" ? E(e.message) : l(e.details);
+	if (!(e instanceof T)) throw e;
+	return e.code === "malformed_field" ? w(e.message) : n(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,120 +214,120 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: p.value?.units.map(({ unit: e }) => e) ?? [],
+	units: m.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !c.value) return N("units.needed");
-	let o = t === "" ? i.name.trim() : t;
-	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return N("name.taken", { name: o });
-	let s = e.entry(t)?.wording ?? null;
-	return e.keep(t, {
-		...i,
-		from: s
-	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
+async function Q({ library: e, name: n, open: r, saved: i }, a, o) {
+	if (o && Object.keys(o.text).length === 0) return N("text.needed");
+	if (o && !o.units?.length && !t.value) return N("units.needed");
+	let s = n === "" ? a.name.trim() : n;
+	if (await e.change(s, a.from, o)) return e.keep(n, null), i.value = s, r.value === n && (r.value = o && s), "";
+	if (n === "") return N("name.taken", { name: s });
+	let c = e.entry(n)?.wording ?? null;
+	return e.keep(n, {
+		...a,
+		from: c
+	}), c ? N("changed", { text: Object.values(c.text).join(" · ") }) : N("deleted");
 }
 function te(t) {
-	let { library: r, name: i, open: a, saved: o } = t, [c, l] = [r.entry(i), r.drafts.value.get(i)], u = l ?? {
-		name: i,
-		wording: c?.wording ?? Z(),
-		from: c?.wording ?? null
-	}, [f, p, m] = [
-		j(""),
-		j(!1),
-		j(!1)
-	], h = (e) => {
-		f.value = "", o.value = null, r.keep(i, e);
-	}, g = async (e) => {
-		p.value ||= (p.value = !0, f.value = await Q(t, u, e).catch(Y), !1);
-	}, _ = () => {
-		m.value && g(null), m.value = !m.value;
-	}, v = c?.editable === !1;
-	return n("form", {
-		"aria-busy": p,
+	let { library: n, name: r, open: i, saved: a } = t, [o, c] = [n.entry(r), n.drafts.value.get(r)], l = c ?? {
+		name: r,
+		wording: o?.wording ?? Z(),
+		from: o?.wording ?? null
+	}, [u, f, p] = [
+		s(""),
+		s(!1),
+		s(!1)
+	], m = (e) => {
+		u.value = "", a.value = null, n.keep(r, e);
+	}, h = async (e) => {
+		f.value ||= (f.value = !0, u.value = await Q(t, l, e).catch(Y), !1);
+	}, g = () => {
+		p.value && h(null), p.value = !p.value;
+	}, _ = o?.editable === !1;
+	return d("form", {
+		"aria-busy": f,
 		onSubmit: (e) => {
-			e.preventDefault(), g(X(u.wording));
+			e.preventDefault(), h(X(l.wording));
 		},
 		children: [
-			n("div", {
+			d("div", {
 				class: "row",
 				children: [
-					n("h2", {
+					d("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: i || N("new")
+						children: r || N("new")
 					}),
-					c?.has_content && n("span", {
+					o?.has_content && d("span", {
 						class: "chip",
-						children: [n(y, {}), N("content")]
+						children: [d(j, {}), N("content")]
 					}),
-					c?.file && n("span", {
+					o?.file && d("span", {
 						class: "chip",
-						children: [n(e, {}), c.file]
+						children: [d(D, {}), o.file]
 					}),
-					n(s, {
+					d(e, {
 						bare: !0,
-						icon: k,
+						icon: C,
 						iconLabel: N("back"),
 						onClick: () => {
-							a.value = null;
+							i.value = null;
 						}
 					})
 				]
 			}),
-			n("fieldset", {
-				disabled: v || p.value,
-				children: [i === "" && n(d, {
+			d("fieldset", {
+				disabled: _ || f.value,
+				children: [r === "" && d(v, {
 					label: N("name"),
 					required: !0,
-					value: u.name,
-					onInput: ({ currentTarget: e }) => h({
-						...u,
+					value: l.name,
+					onInput: ({ currentTarget: e }) => m({
+						...l,
 						name: e.value
 					})
-				}), n(F, {
-					wording: u.wording,
-					onChange: (e) => h({
-						...u,
+				}), d(F, {
+					wording: l.wording,
+					onChange: (e) => m({
+						...l,
 						wording: {
-							...u.wording,
+							...l.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			f.value && n("p", {
+			u.value && d("p", {
 				class: "refusal",
 				role: "alert",
-				children: f
+				children: u
 			}),
-			v ? n("p", {
+			_ ? d("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : n("div", {
+			}) : d("div", {
 				class: "row wraps",
 				children: [
-					n(s, {
+					d(e, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					l && n(s, {
+					c && d(e, {
 						bare: !0,
-						onClick: () => h(null),
+						onClick: () => m(null),
 						children: N("discard")
 					}),
-					n("span", {
+					d("span", {
 						class: "grow soft",
 						role: "status",
-						children: o.value === i && N("saved")
+						children: a.value === r && N("saved")
 					}),
-					c && n(s, {
-						bare: !m.value,
-						onClick: _,
-						children: N(m.value ? "delete.sure" : "delete")
+					o && d(e, {
+						bare: !p.value,
+						onClick: g,
+						children: N(p.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -335,120 +335,120 @@ function te(t) {
 	});
 }
 function ne({ who: e }) {
-	let t = C(() => new q(e.agent), []), r = j([...t.drafts.peek().keys()].at(-1) ?? null), i = j(null), s = j(""), c = async () => {
-		await o(), s.value = await t.load().then(() => "", Y);
-	}, l = C(() => new w(e, {
+	let t = M(() => new q(e.agent), []), n = s([...t.drafts.peek().keys()].at(-1) ?? null), r = s(null), i = s(""), a = async () => {
+		await p(), i.value = await t.load().then(() => "", Y);
+	}, o = M(() => new S(e, {
 		store: new g("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void c()
+		onConnect: () => void a()
 	}), []);
-	a(() => (l.start(), () => l.stop()), []);
-	let u = t.entries.value;
-	return n(x, {
+	f(() => (o.start(), () => o.stop()), []);
+	let c = t.entries.value;
+	return d(y, {
 		page: "responses",
-		socket: l,
-		status: u && n("span", { children: N("version", { version: u.version }) }),
-		children: n("main", {
-			class: `library ${r.value === null ? "" : "edits"}`,
+		socket: o,
+		status: c && d("span", { children: N("version", { version: c.version }) }),
+		children: d("main", {
+			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				n("h1", {
+				d("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				u ? n(ae, {
+				c ? d(ae, {
 					library: t,
-					open: r
-				}) : n("p", {
+					open: n
+				}) : d("p", {
 					class: "empty",
 					role: "alert",
-					children: s
+					children: i
 				}),
-				n("div", {
+				d("div", {
 					class: "leaf",
-					children: u && (r.value === null ? n("p", {
+					children: c && (n.value === null ? d("p", {
 						class: "empty",
 						children: N("choose")
-					}) : n(te, {
+					}) : d(te, {
 						library: t,
-						name: r.value,
-						open: r,
-						saved: i
-					}, r.value))
+						name: n.value,
+						open: n,
+						saved: r
+					}, n.value))
 				})
 			]
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => r([
+var re = ({ name: e, wording: t }) => a([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function ae({ library: e, open: t }) {
-	let i = j(""), a = r(i.value), o = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(a)).sort(ie);
-	return n("div", {
+function ae({ library: t, open: n }) {
+	let r = s(""), i = a(r.value), o = (t.entries.value?.responses ?? []).filter((e) => re(e).includes(i)).sort(ie);
+	return d("div", {
 		class: "entries",
 		children: [
-			n("div", {
+			d("div", {
 				class: "row",
-				children: [n("input", {
+				children: [d("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
 					placeholder: N("find"),
 					onInput: ({ currentTarget: e }) => {
-						i.value = e.value;
+						r.value = e.value;
 					}
-				}), n(s, {
-					icon: ee,
+				}), d(e, {
+					icon: A,
 					onClick: () => {
-						t.value = "";
+						n.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			o.length === 0 && n("p", {
+			o.length === 0 && d("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			n("ul", { children: o.map(({ name: r, wording: i }) => n("li", { children: n("button", {
+			d("ul", { children: o.map(({ name: e, wording: r }) => d("li", { children: d("button", {
 				type: "button",
-				"aria-current": t.value === r || void 0,
+				"aria-current": n.value === e || void 0,
 				onClick: () => {
-					t.value = r;
+					n.value = e;
 				},
-				children: [n("span", {
+				children: [d("span", {
 					class: "row",
 					children: [
-						n("b", {
+						d("b", {
 							class: "cut",
 							dir: "auto",
-							children: r
+							children: e
 						}),
-						i.shortcut && n("kbd", { children: ["/", i.shortcut] }),
-						n("span", { class: "grow" }),
-						n("span", {
+						r.shortcut && d("kbd", { children: ["/", r.shortcut] }),
+						d("span", { class: "grow" }),
+						d("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(r) ? N("unsaved") : i.category
+							children: t.drafts.value.has(e) ? N("unsaved") : r.category
 						})
 					]
-				}), n("span", {
+				}), d("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: i.text[""] ?? i.text.en ?? Object.values(i.text)[0]
+					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
 				})]
-			}) }, r)) })
+			}) }, e)) })
 		]
 	});
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await i(navigator.languages, O), $ && f(n(
+await x(navigator.languages, b), $ && o(d(
 	// src/responses/Responses.tsx
 	function() {
-		let e = D.value;
-		return e ? n(ne, { who: e }, e.agent) : n(A, {});
+		let e = O.value;
+		return e ? d(ne, { who: e }, e.agent) : d(k, {});
 	},
 	{}
 ), $);

@@ -322,6 +322,7 @@ var O = {
 	"line.ended": "Ended",
 	"line.here": "online",
 	"wait.place": "You are number {count} in the queue",
+	"wait.estimate": "Estimated wait: about {count} min",
 	"wait.moment": "One moment, please",
 	"wait.more": "You keep your position if you close this page. You can add details while you wait.",
 	"idle.left": {
@@ -352,96 +353,96 @@ var O = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, me, k, he, ge = Object.is, _e = 0, et = [], tt = [], A = e, nt = A.__r, rt = A.diffed, it = A.__c, at = A.unmount;
-function ot(e) {
+}, me, he, ge, _e = Object.is, et = 0, tt = [], nt = [], k = e, rt = k.__r, it = k.diffed, at = k.__c, ot = k.unmount;
+function st(e) {
 	var t = me++;
-	A.__h && A.__h(k, t, _e || e), _e = 0;
-	var n = k.__H || (k.__H = {
+	k.__h && k.__h(he, t, et || e), et = 0;
+	var n = he.__H || (he.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function j(e, t) {
-	var n = ot(3);
-	!A.__s && _t(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, k.__H.__h.push(n));
+function A(e, t) {
+	var n = st(3);
+	!k.__s && en(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, he.__H.__h.push(n));
 }
-function st(e, t) {
-	var n = ot(4);
-	!A.__s && _t(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, k.__h.push(n));
+function ct(e, t) {
+	var n = st(4);
+	!k.__s && en(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, he.__h.push(n));
 }
-function M(e) {
-	return _e = 5, N(function() {
+function j(e) {
+	return et = 5, M(function() {
 		return { current: e };
 	}, []);
 }
-function N(e, t) {
-	var n = ot(7);
-	return _t(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function M(e, t) {
+	var n = st(7);
+	return en(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function ct(e, t) {
-	return _e = 8, N(function() {
+function lt(e, t) {
+	return et = 8, M(function() {
 		return e;
 	}, t);
 }
-function lt() {
-	for (var e = ot(11), t = k.__v; !e.__;) {
+function ut() {
+	for (var e = st(11), t = he.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function ut(e) {
+function dt(e) {
 	for (var t, n = [], r = function() {
 		try {
-			ht(t);
+			gt(t);
 		} catch (r) {
-			e ? A.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? k.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = tt.shift();) r();
-	tt = n;
+	}; t = nt.shift();) r();
+	nt = n;
 }
-function dt() {
+function ft() {
 	var e;
 	do
-		for (ut(1); e = et.shift();) {
+		for (dt(1); e = tt.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(ht), t.__h.some(gt), t.__h = [];
+				t.__h.some(gt), t.__h.some(_t), t.__h = [];
 			} catch (n) {
-				t.__h = [], A.__e(n, e.__v);
+				t.__h = [], k.__e(n, e.__v);
 			}
 		}
-	while (tt.length);
+	while (nt.length);
 }
-A.__k = ut, A.__r = function(e) {
-	nt && nt(e);
-	var t = e.__c, n = t.__H;
-	n && (k == t ? t.__h = [] : (n.__h.some(ht), n.__h.some(gt)), n.__h = [], n.__.some(function(e) {
-		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), k = t, me = 0;
-}, A.diffed = function(e) {
+k.__k = dt, k.__r = function(e) {
 	rt && rt(e);
+	var t = e.__c, n = t.__H;
+	n && (he == t ? t.__h = [] : (n.__h.some(gt), n.__h.some(_t)), n.__h = [], n.__.some(function(e) {
+		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
+	})), he = t, me = 0;
+}, k.diffed = function(e) {
+	it && it(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && mt(et.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && ht(tt.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), k = null;
-}, A.__c = function(e, t) {
+	})), he = null;
+}, k.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(ht), e.__h = e.__h.filter(function(e) {
-				return !e.__ || gt(e);
+			e.__h.some(gt), e.__h = e.__h.filter(function(e) {
+				return !e.__ || _t(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), it && it(e, t);
-}, A.unmount = function(e) {
-	at && at(e);
+	}), at && at(e, t);
+}, k.unmount = function(e) {
+	ot && ot(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -450,52 +451,52 @@ A.__k = ut, A.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, mt(tt.push(r));
-			} else ht(r);
+				r.__P = n, ht(nt.push(r));
+			} else gt(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && A.__e(t, r.__v));
+	}), r.__H = void 0, t && k.__e(t, r.__v));
 };
-var ft = typeof requestAnimationFrame == "function";
-function pt(e) {
-	var t = function() {
-		clearTimeout(n), ft && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = ft && requestAnimationFrame(t);
-}
+var pt = typeof requestAnimationFrame == "function";
 function mt(e) {
-	e != 1 && he == A.requestAnimationFrame || ((he = A.requestAnimationFrame) || pt)(dt);
+	var t = function() {
+		clearTimeout(n), pt && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = pt && requestAnimationFrame(t);
 }
 function ht(e) {
+	e != 1 && ge == k.requestAnimationFrame || ((ge = k.requestAnimationFrame) || mt)(ft);
+}
+function gt(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function gt(e) {
+function _t(e) {
 	e.__c = e.__();
 }
-function _t(e, t) {
+function en(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !ge(t, e[n]);
+		return !_e(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var en = Symbol.for("preact-signals");
-function tn() {
-	if (F > 1) F--;
+var tn = Symbol.for("preact-signals");
+function nn() {
+	if (P > 1) P--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = un;
-			for (un = void 0; e !== void 0;) {
+			var e = dn;
+			for (dn = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); on !== void 0;) {
-			var n = on;
-			for (on = void 0, sn++; n !== void 0;) {
+		})(); sn !== void 0;) {
+			var n = sn;
+			for (sn = void 0, cn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && pn(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && mn(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -503,118 +504,118 @@ function tn() {
 				n = r;
 			}
 		}
-		if (sn = 0, F--, t) throw e;
+		if (cn = 0, P--, t) throw e;
 	}
 }
-function nn(e) {
-	if (F > 0) return e();
-	ln = ++cn, F++;
+function rn(e) {
+	if (P > 0) return e();
+	un = ++ln, P++;
 	try {
 		return e();
 	} finally {
-		tn();
+		nn();
 	}
 }
-var rn, P = void 0;
-function an(e) {
-	var t = P, n = rn;
-	rn = P = void 0;
+var an, N = void 0;
+function on(e) {
+	var t = N, n = an;
+	an = N = void 0;
 	try {
 		return e();
 	} finally {
-		P = t, rn = n;
+		N = t, an = n;
 	}
 }
-var on = void 0, F = 0, sn = 0, cn = 0, ln = 0, un = void 0, dn = 0;
-function fn(e) {
-	if (P !== void 0) {
+var sn = void 0, P = 0, cn = 0, ln = 0, un = 0, dn = void 0, fn = 0;
+function pn(e) {
+	if (N !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== P) return t = {
+		if (t === void 0 || t.t !== N) return t = {
 			i: 0,
 			S: e,
-			p: P.s,
+			p: N.s,
 			n: void 0,
-			t: P,
+			t: N,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
+		}, N.s !== void 0 && (N.s.n = t), N.s = t, e.n = t, 32 & N.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = N.s, t.n = void 0, N.s.n = t, N.s = t), t;
 	}
 }
-function I(e, t) {
+function F(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-I.prototype.brand = en, I.prototype.h = function() {
+F.prototype.brand = tn, F.prototype.h = function() {
 	return !0;
-}, I.prototype.S = function(e) {
+}, F.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? an(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? on(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, I.prototype.U = function(e) {
+}, F.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && an(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && on(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, I.prototype.subscribe = function(e) {
+}, F.prototype.subscribe = function(e) {
 	var t = this;
-	return ir(function() {
+	return ar(function() {
 		var n = t.value;
-		an(function() {
+		on(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, I.prototype.valueOf = function() {
+}, F.prototype.valueOf = function() {
 	return this.value;
-}, I.prototype.toString = function() {
+}, F.prototype.toString = function() {
 	return this.value + "";
-}, I.prototype.toJSON = function() {
+}, F.prototype.toJSON = function() {
 	return this.value;
-}, I.prototype.peek = function() {
+}, F.prototype.peek = function() {
 	var e = this;
-	return an(function() {
+	return on(function() {
 		return e.value;
 	});
-}, Object.defineProperty(I.prototype, "value", {
+}, Object.defineProperty(F.prototype, "value", {
 	get: function() {
-		var e = fn(this);
+		var e = pn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (sn > 100) throw Error("Cycle detected");
+			if (cn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				F !== 0 && sn === 0 && e.l !== ln && (e.l = ln, un = {
+				P !== 0 && cn === 0 && e.l !== un && (e.l = un, dn = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: un
+					o: dn
 				});
 			}
-			this.v = e, this.i++, dn++, F++;
+			this.v = e, this.i++, fn++, P++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				tn();
+				nn();
 			}
 		}
 	}
 });
-function L(e, t) {
-	return new I(e, t);
+function I(e, t) {
+	return new F(e, t);
 }
-function pn(e) {
+function mn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function mn(e) {
+function hn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -623,86 +624,86 @@ function mn(e) {
 		}
 	}
 }
-function hn(e) {
+function gn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function gn(e, t) {
-	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = dn - 1, this.f = 4;
+function _n(e, t) {
+	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = fn - 1, this.f = 4;
 }
-gn.prototype = new I(), gn.prototype.h = function() {
+_n.prototype = new F(), _n.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === dn)) return !0;
-	if (this.g = dn, this.f |= 1, this.i > 0 && !pn(this)) return this.f &= -2, !0;
-	var e = P;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === fn)) return !0;
+	if (this.g = fn, this.f |= 1, this.i > 0 && !mn(this)) return this.f &= -2, !0;
+	var e = N;
 	try {
-		mn(this), P = this;
+		hn(this), N = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return P = e, hn(this), this.f &= -2, !0;
-}, gn.prototype.S = function(e) {
+	return N = e, gn(this), this.f &= -2, !0;
+}, _n.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	I.prototype.S.call(this, e);
-}, gn.prototype.U = function(e) {
-	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
+	F.prototype.S.call(this, e);
+}, _n.prototype.U = function(e) {
+	if (this.t !== void 0 && (F.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, gn.prototype.N = function() {
+}, _n.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(gn.prototype, "value", { get: function() {
+}, Object.defineProperty(_n.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = fn(this);
+	var e = pn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function _n(e, t) {
-	return new gn(e, t);
+function er(e, t) {
+	return new _n(e, t);
 }
-function er(e) {
+function tr(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		F++;
-		var n = P;
-		P = void 0;
+		P++;
+		var n = N;
+		N = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, tr(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, nr(e), t;
 		} finally {
-			P = n, tn();
+			N = n, nn();
 		}
 	}
 }
-function tr(e) {
-	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, er(e);
-}
 function nr(e) {
-	if (P !== this) throw Error("Out-of-order effect");
-	hn(this), P = e, this.f &= -2;
+	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
+	e.s = void 0, tr(e);
+}
+function rr(e) {
+	if (N !== this) throw Error("Out-of-order effect");
+	gn(this), N = e, this.f &= -2;
 	try {
-		8 & this.f && tr(this);
+		8 & this.f && nr(this);
 	} finally {
-		tn();
+		nn();
 	}
 }
-function rr(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, rn && rn.push(this);
+function ir(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, an && an.push(this);
 }
-rr.prototype.c = function() {
+ir.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -711,20 +712,20 @@ rr.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, rr.prototype.S = function() {
+}, ir.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, er(this), mn(this), F++;
-	var e = P;
-	return P = this, nr.bind(this, e);
-}, rr.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = on, on = this);
-}, rr.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || tr(this);
-}, rr.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, tr(this), hn(this), P++;
+	var e = N;
+	return N = this, rr.bind(this, e);
+}, ir.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = sn, sn = this);
+}, ir.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || nr(this);
+}, ir.prototype.dispose = function() {
 	this.d();
 };
-function ir(e, t) {
-	var n = new rr(e, t);
+function ar(e, t) {
+	var n = new ir(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -734,35 +735,35 @@ function ir(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var ar, or, sr, cr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, lr = [], ur = [];
-ir(function() {
-	ar = this.N;
+var or, sr, cr, lr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ur = [], dr = [];
+ar(function() {
+	or = this.N;
 })();
-function dr(t, n) {
+function fr(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function fr(e) {
-	if (sr) {
-		var t = sr;
-		sr = void 0, t();
-	}
-	sr = e && e.S();
-}
 function pr(e) {
-	var t = this, r = e.data, i = R(r);
+	if (cr) {
+		var t = cr;
+		cr = void 0, t();
+	}
+	cr = e && e.S();
+}
+function mr(e) {
+	var t = this, r = e.data, i = L(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = N(function() {
+	var a = M(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = _n(function() {
+		var a = er(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = _n(function() {
+		}), o = er(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = ir(function() {
-			if (this.N = ni, o.value) {
+		}), s = ar(function() {
+			if (this.N = ri, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -773,14 +774,14 @@ function pr(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-pr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
+mr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: pr
+		value: mr
 	},
 	props: {
 		configurable: !0,
@@ -795,35 +796,35 @@ pr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), dr("__b", function(e, t) {
-	if (fr(), or = void 0, typeof t.type == "string") {
+}), fr("__b", function(e, t) {
+	if (pr(), sr = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof F && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), dr("__r", function(e, t) {
+}), fr("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		fr();
+		pr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return ir(function() {
+			return ar(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				cr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				lr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), or = r, fr(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), sr = r, pr(n);
 	}
-}), dr("__e", function(e, t, n, r) {
-	fr(), or = void 0, e(t, n, r);
-}), dr("diffed", function(e, t) {
-	fr(), or = void 0;
+}), fr("__e", function(e, t, n, r) {
+	pr(), sr = void 0, e(t, n, r);
+}), fr("diffed", function(e, t) {
+	pr(), sr = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -833,25 +834,25 @@ pr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = mr(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = hr(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function mr(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
+function hr(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = I(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: ir(function() {
-			this.N = ni;
+		d: ar(function() {
+			this.N = ri;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-dr("unmount", function(e, t) {
+fr("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -881,9 +882,9 @@ dr("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), dr("__k", function(e) {
-	return an(e);
-}), dr("__h", function(e, t, n, r) {
+}), fr("__k", function(e) {
+	return on(e);
+}), fr("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -897,59 +898,59 @@ dr("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function R(e, t) {
-	return N(function() {
-		return L(e, t);
+function L(e, t) {
+	return M(function() {
+		return I(e, t);
 	}, []);
 }
-var hr = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var gr = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, gr = function(e) {
+}, _r = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function _r() {
-	nn(function() {
-		for (var e; e = lr.shift();) ar.call(e);
-	});
-}
 function ei() {
-	lr.push(this) === 1 && (e.requestAnimationFrame || hr)(_r);
+	rn(function() {
+		for (var e; e = ur.shift();) or.call(e);
+	});
 }
 function ti() {
-	nn(function() {
-		for (var e; e = ur.shift();) ar.call(e);
-	});
+	ur.push(this) === 1 && (e.requestAnimationFrame || gr)(ei);
 }
 function ni() {
-	ur.push(this) === 1 && (e.requestAnimationFrame || gr)(ti);
+	rn(function() {
+		for (var e; e = dr.shift();) or.call(e);
+	});
 }
-function ri(e, t) {
-	var n = M(e);
+function ri() {
+	dr.push(this) === 1 && (e.requestAnimationFrame || _r)(ni);
+}
+function ii(e, t) {
+	var n = j(e);
 	n.current = e;
-	var r = or;
-	j(function() {
-		return ir(function() {
-			if (this.N = ei, !(r && 8 & r.__$f)) return n.current();
+	var r = sr;
+	A(function() {
+		return ar(function() {
+			if (this.N = ti, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/i18n/translate.ts
-var ii = L("en"), ai = [
+var ai = I("en"), oi = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], oi = [], z = (e) => `⁨${e}⁩`;
-function si(e, t = {}) {
-	let n = L({
+], si = [], R = (e) => `⁨${e}⁩`;
+function ci(e, t = {}) {
+	let n = I({
 		code: "en",
 		texts: e
 	});
-	return oi.push(async (r) => {
+	return si.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -965,37 +966,37 @@ function si(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? ci(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? li(o, i, r) : String(o), r, i);
 	};
 }
-function ci(e, t, { count: n = 0 }) {
+function li(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function li(e, t) {
+function ui(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function ui(e, t) {
-	let n = li(e, t);
+async function di(e, t) {
+	let n = ui(e, t);
 	try {
-		await Promise.all(oi.map((e) => e(n)));
+		await Promise.all(si.map((e) => e(n)));
 	} catch {
-		await Promise.all(oi.map((e) => e("en")));
+		await Promise.all(si.map((e) => e("en")));
 	}
-	ii.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = ii.value, document.documentElement.dir = ai.includes(n) ? "rtl" : "ltr";
+	ai.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = ai.value, document.documentElement.dir = oi.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var di = (function() {
+var fi = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), fi = function(e, t) {
+})(), pi = function(e, t) {
 	return new URL(e, t).href;
-}, pi = {}, mi = {}, hi = function(e) {
+}, mi = {}, hi = {}, gi = function(e) {
 	return e.pathname.endsWith(".css");
-}, gi = function(e, t, n) {
+}, _i = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1008,7 +1009,7 @@ var di = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, B = function(e, t, n) {
+}, z = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1022,9 +1023,9 @@ var di = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = fi(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = hi(i);
-			return gi(pi, i.href, () => {
+			t = pi(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = gi(i);
+			return _i(mi, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1036,12 +1037,12 @@ var di = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? mi[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? hi[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : di, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete mi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : fi, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete hi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (mi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (hi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1056,37 +1057,37 @@ var di = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, _i = {
-	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
+}, ea = {
+	ar: () => z(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => z(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => z(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => z(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => z(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => z(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => z(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => z(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => z(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => z(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => z(() => import("./customer-zh.js"), [], import.meta.url)
 };
-[...Object.keys(_i)];
-var V = si(O, _i), ea = [
+[...Object.keys(ea)];
+var B = ci(O, ea), ta = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ta(e) {
+function na(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: ea[t] ?? "byte",
+		unit: ta[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(ii.value, r).format(n);
+	return new Intl.NumberFormat(ai.value, r).format(n);
 }
 // src/i18n/errors.ts
-var na = {
+var ra = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1111,67 +1112,67 @@ var na = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, ra = ({ code: e, limit: t = 0 }) => V(e && na[e] || "refused.other", { size: ta(t) }), ia = new Map();
-function aa(e, t) {
-	let n = `${ii.value} ${e}`, r = ia.get(n);
+}, ia = ({ code: e, limit: t = 0 }) => B(e && ra[e] || "refused.other", { size: na(t) }), aa = new Map();
+function oa(e, t) {
+	let n = `${ai.value} ${e}`, r = aa.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(ii.value, t);
-	return ia.set(n, i), i;
+	let i = new Intl.DateTimeFormat(ai.value, t);
+	return aa.set(n, i), i;
 }
-function oa(e) {
+function sa(e) {
 	try {
-		return new Intl.DisplayNames([ii.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([ai.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var H = (e) => aa("time", {
+var V = (e) => oa("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), sa = (e) => aa("clock", {
+}).format(new Date(e)), ca = (e) => oa("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), ca = (e) => aa("full", {
+}).format(new Date(e)), la = (e) => oa("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function la(e, t) {
+function ua(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function ua(e) {
-	let t = new Intl.RelativeTimeFormat(ii.value, { numeric: "auto" }).format(e, "day");
-	return t.charAt(0).toLocaleUpperCase(ii.value) + t.slice(1);
+function da(e) {
+	let t = new Intl.RelativeTimeFormat(ai.value, { numeric: "auto" }).format(e, "day");
+	return t.charAt(0).toLocaleUpperCase(ai.value) + t.slice(1);
 }
-function da(e, t = Date.now()) {
-	let n = la(e, t);
-	if (n === 0 || n === 1) return ua(-n);
+function fa(e, t = Date.now()) {
+	let n = ua(e, t);
+	if (n === 0 || n === 1) return da(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return aa(r ? "day" : "year", r ? i : {
+	return oa(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function fa(e, t = Date.now()) {
+function pa(e, t = Date.now()) {
 	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
 		day: "numeric",
 		month: "short"
 	};
-	return aa(n ? "short" : "shortYear", n ? r : {
+	return oa(n ? "short" : "shortYear", n ? r : {
 		...r,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function pa(e, t = Date.now()) {
-	let n = la(t, e);
-	return n === 0 ? H(e) : Math.abs(n) === 1 ? `${ua(n)} ${H(e)}` : `${n > 0 && n < 7 ? aa("weekday", { weekday: "short" }).format(new Date(e)) : fa(e, t)} ${H(e)}`;
+function ma(e, t = Date.now()) {
+	let n = ua(t, e);
+	return n === 0 ? V(e) : Math.abs(n) === 1 ? `${da(n)} ${V(e)}` : `${n > 0 && n < 7 ? oa("weekday", { weekday: "short" }).format(new Date(e)) : pa(e, t)} ${V(e)}`;
 }
-function ma(e) {
+function ha(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1180,7 +1181,7 @@ function ma(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/i18n/staff/en.ts
-var ha = {
+var ga = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1270,28 +1271,28 @@ var ha = {
 	"refused.notMerged": "These contacts are no longer merged.",
 	"refused.versionConflict": "The contact was changed in the meantime. Save again to apply your changes to the new version.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, ga = ["en", "de"], U = si(ha, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
+}, _a = ["en", "de"], H = ci(ga, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
-function _a(e, t = e) {
+function eo(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var eo = (e) => e.replace(/`([^`]*)`/g, "“$1”"), to = import.meta.url, W = new URL("..", to);
-function G() {
+var to = (e) => e.replace(/`([^`]*)`/g, "“$1”"), no = import.meta.url, U = new URL("..", no);
+function W() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var no = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ro = (e) => new Promise((t) => setTimeout(t, e)), io = {
+var ro = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), io = (e) => new Promise((t) => setTimeout(t, e)), G = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (io.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (G.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + io.skew;
+		return Date.now() + G.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - io.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - G.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
@@ -1337,7 +1338,7 @@ var so = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
 	}
 };
 function co(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, W);
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, U);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
 async function lo(e, t = {}) {
@@ -1356,7 +1357,7 @@ async function lo(e, t = {}) {
 	} catch {
 		throw new q(0);
 	}
-	io.sync(c.headers.get("Date"));
+	G.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1372,7 +1373,7 @@ async function uo(e, t = () => {}) {
 		return await e();
 	} catch (e) {
 		if (!(e instanceof q) || !e.retryable) throw e;
-		t(e), await ro(Math.max(e.retryAfterMs, no(n)));
+		t(e), await io(Math.max(e.retryAfterMs, ro(n)));
 	}
 }
 // src/transport/socket.ts
@@ -1418,7 +1419,7 @@ var fo = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), W);
+		let e = new URL(this.options.path(), U);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1448,7 +1449,7 @@ var fo = {
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), no(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ro(this.attempt) + this.idleDelay()));
 	}
 }, go = 3e3, _o = (e) => `${e.seq} ${e.at} ${e.type}`, es = 0;
 function ts() {
@@ -1478,7 +1479,7 @@ var ns = class {
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? G()
+			id: e.id ?? W()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
@@ -1594,12 +1595,12 @@ var as = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, os = new as("sessionStorage", "holdfast.desk."), ss = new as("localStorage", "holdfast."), J = L(os.get("me")), cs = _n(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), ls = _n(() => J.value?.roles?.includes("admin") ?? !1), us = L(), ds = (e, t) => lo(e, {
+}, os = new as("sessionStorage", "holdfast.desk."), ss = new as("localStorage", "holdfast."), J = I(os.get("me")), cs = er(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), ls = er(() => J.value?.roles?.includes("admin") ?? !1), us = I(), ds = (e, t) => lo(e, {
 	token: J.peek()?.token,
 	...t
 }), fs = ds, ps = ((e, t) => uo(() => ds(e, t)));
 function ms() {
-	let e = ss.get("device") ?? `desk-${G().slice(0, 8)}`;
+	let e = ss.get("device") ?? `desk-${W().slice(0, 8)}`;
 	return ss.set("device", e), e;
 }
 async function hs(e, t) {
@@ -1638,13 +1639,13 @@ async function rc() {
 			return;
 		} catch (e) {
 			if (e instanceof q && e.status === 401) return;
-			await ro(no(t));
+			await io(ro(t));
 		}
 		J.peek() || (us.value = tc);
 	}
 }
 // src/staff/choices.ts
-var Y = L(null);
+var Y = I(null);
 async function ic() {
 	try {
 		Y.value = await fs("GET /v1/choices", {});
@@ -1653,10 +1654,10 @@ async function ic() {
 	}
 	return Y.value !== null;
 }
-var ac = (e) => _a(e, Y.value?.queues.find((t) => t.queue === e)?.title), oc = (e) => _a(e, Y.value?.services.find((t) => t.service === e)?.title), X = (e) => Y.value?.agents.find((t) => t.agent === e)?.nick || e, sc = (e) => _a(e), cc = (e) => Y.value?.services.find((t) => t.service === e), lc = () => Y.value?.contacts === !0, uc = (e, t) => _a(e, cc(t)?.steps?.find((t) => t.step === e)?.title), dc = (e) => _a(e, Y.value?.tags?.find((t) => t.tag === e)?.title), fc = (e) => (Y.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), pc = (e = {}) => Object.entries(e).map(([e, t]) => `${_a(e)} ${t}`).join(", "), mc = L([]);
+var ac = (e) => eo(e, Y.value?.queues.find((t) => t.queue === e)?.title), oc = (e) => eo(e, Y.value?.services.find((t) => t.service === e)?.title), X = (e) => Y.value?.agents.find((t) => t.agent === e)?.nick || e, sc = (e) => eo(e), cc = (e) => Y.value?.services.find((t) => t.service === e), lc = () => Y.value?.contacts === !0, uc = (e, t) => eo(e, cc(t)?.steps?.find((t) => t.step === e)?.title), dc = (e) => eo(e, Y.value?.tags?.find((t) => t.tag === e)?.title), fc = (e) => (Y.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), pc = (e = {}) => Object.entries(e).map(([e, t]) => `${eo(e)} ${t}`).join(", "), mc = I([]);
 function hc(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? _a(e, mc.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? U("workbin.own") : U("workbin.personal", { name: X(t) });
+	return t === void 0 ? eo(e, mc.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? H("workbin.own") : H("workbin.personal", { name: X(t) });
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var gc = Symbol.for("pv"), _c = 0;
@@ -1799,7 +1800,7 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 	});
 }
 function od({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = lt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+	let l = ut(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1858,8 +1859,8 @@ function sd({ name: e, highlighted: t, icon: n, class: r }) {
 }
 // src/staff/parts/Dialog.tsx
 function cd({ label: e, class: t, onClose: n, children: r }) {
-	let i = M(null), a = M(!0);
-	return st(() => {
+	let i = j(null), a = j(!0);
+	return ct(() => {
 		let { current: e } = i;
 		return e?.showModal(), () => {
 			a.current = !1, e?.close();
@@ -1875,14 +1876,76 @@ function cd({ label: e, class: t, onClose: n, children: r }) {
 		children: r
 	});
 }
+// src/staff/parts/FormDialog.tsx
+function ld({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
+	return Z(cd, {
+		label: e,
+		class: "form-dialog",
+		onClose: a,
+		children: Z("form", {
+			onSubmit: (e) => {
+				e.preventDefault(), n || i?.(new FormData(e.currentTarget));
+			},
+			children: [
+				Z("h2", { children: e }),
+				o,
+				Z(ud, { text: r }),
+				Z("div", {
+					class: "row actions",
+					children: [Z($, {
+						onClick: a,
+						children: H(t ? "form.cancel" : "form.close")
+					}), t && Z($, {
+						type: "submit",
+						primary: !0,
+						disabled: n,
+						children: t
+					})]
+				})
+			]
+		})
+	});
+}
+var ud = ({ text: e }) => e ? Z("p", {
+	class: "error-line",
+	role: "alert",
+	children: e
+}) : null;
+function dd({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+	return Z("label", {
+		class: "option",
+		children: [
+			Z("input", {
+				type: "radio",
+				...i,
+				onChange: e
+			}),
+			Z("span", {
+				class: "grow",
+				children: [Z("span", {
+					class: "cut",
+					dir: "auto",
+					children: r
+				}), t && Z("span", {
+					class: "small-text soft",
+					children: t
+				})]
+			}),
+			n && Z("span", {
+				class: "small-text soft",
+				children: n
+			})
+		]
+	});
+}
 // src/staff/parts/Menu.tsx
-var ld = 4, ud = 8;
-function dd({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = lt(), c = i ?? `menu-${s}`, l = M(null), u = (e) => {
+var fd = 4, pd = 8;
+function md({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = ut(), c = i ?? `menu-${s}`, l = j(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ld;
-		e.style.left = `${Math.max(ud, Math.min(i, innerWidth - n - ud))}px`, e.style.top = `${a + r > innerHeight - ud ? Math.max(ud, t.top - ld - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + fd;
+		e.style.left = `${Math.max(pd, Math.min(i, innerWidth - n - pd))}px`, e.style.top = `${a + r > innerHeight - pd ? Math.max(pd, t.top - fd - r) : a}px`;
 	};
 	return Z(x, { children: [Z("span", {
 		ref: l,
@@ -1907,7 +1970,7 @@ function dd({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), fd(t));
+			t.matches(":popover-open") && (u(t), hd(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -1920,13 +1983,13 @@ function dd({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function fd(e) {
+function hd(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var pd = (e) => {
+var gd = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && fd(t);
-}, md = {
+	t?.togglePopover() && hd(t);
+}, _d = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -1935,24 +1998,24 @@ var pd = (e) => {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, hd = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => md[e] ?? e).trim(), gd = 50;
-function _d(e, t) {
-	let n = hd(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = hd(`${e} ${t} ${r}`);
+}, ef = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => _d[e] ?? e).trim(), tf = 50;
+function nf(e, t) {
+	let n = ef(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = ef(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = hd(t), o = ({ label: e }) => hd(e) === a ? 0 : 1, s = ({ label: e }) => +!hd(e).startsWith(i);
+	}), [i = ""] = n, a = ef(t), o = ({ label: e }) => ef(e) === a ? 0 : 1, s = ({ label: e }) => +!ef(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var ef = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => hd(e) === hd(t)));
-function tf({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = lt(), c = M(null), l = M(null), u = R(!1), d = R(0), f = R(!1), p = !f.value && ef(n, r) !== void 0, m = _d(n, p ? "" : r).slice(0, gd), h = (e) => {
+var rf = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => ef(e) === ef(t)));
+function af({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = ut(), c = j(null), l = j(null), u = L(!1), d = L(0), f = L(!1), p = !f.value && rf(n, r) !== void 0, m = nf(n, p ? "" : r).slice(0, tf), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : _d(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : nf(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
-	return st(() => {
+	return ct(() => {
 		c.current && c.current.value !== r && (c.current.value = r);
-	}, [r]), st(() => {
+	}, [r]), ct(() => {
 		let { current: e } = l, { current: t } = c;
 		if (!e || !t || (e.togglePopover(u.value), !u.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
@@ -2032,7 +2095,7 @@ function tf({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: U("choose.none")
+					children: H("choose.none")
 				})]
 			}),
 			o && Z("p", {
@@ -2044,8 +2107,61 @@ function tf({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 		]
 	});
 }
+// src/staff/parts/Tags.tsx
+var of = 12;
+function sf({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }) {
+	let o = L(""), s = r.filter((e) => !n.includes(e)).map((e) => ({
+		value: e,
+		label: dc(e)
+	})), c = i && s.length > 0;
+	if (n.length === 0 && !c) return null;
+	let l = nf(s, o.value).slice(0, of), u = (e, t) => {
+		e && (t.closest("[popover]")?.hidePopover(), o.value = "", i?.({ add: [e] }));
+	};
+	return Z("div", {
+		class: "tags",
+		role: "group",
+		"aria-label": e,
+		children: [n.map((e) => Z("span", {
+			class: "chip",
+			children: [dc(e), i && Z("button", {
+				type: "button",
+				"aria-label": H("tags.remove", { tag: dc(e) }),
+				onClick: () => i({ remove: [e] }),
+				children: Z(pu, { size: "small" })
+			})]
+		}, e)), c && Z(md, {
+			...a ? { id: a } : {},
+			label: t,
+			icon: td,
+			worded: !0,
+			children: [
+				Z("input", {
+					class: "field",
+					"aria-label": H("tags.find"),
+					placeholder: H("tags.find"),
+					value: o.value,
+					onInput: ({ currentTarget: e }) => o.value = e.value,
+					onKeyDown: (e) => {
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), u(nf(s, e.currentTarget.value)[0]?.value, e.currentTarget));
+					}
+				}),
+				l.map(({ value: e, label: t }) => Z($, {
+					bare: !0,
+					small: !0,
+					onClick: ({ currentTarget: t }) => u(e, t),
+					children: t
+				}, e)),
+				l.length === 0 && Z("p", {
+					class: "soft",
+					children: H("choose.none")
+				})
+			]
+		})]
+	});
+}
 // src/i18n/staff/errors.ts
-var nf = {
+var cf = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2072,22 +2188,70 @@ var nf = {
 	version_conflict: "refused.versionConflict",
 	level_too_low: "refused.levelTooLow"
 };
-function rf(e) {
-	let t = e.code && nf[e.code];
-	return t ? U(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ra(e);
+function lf(e) {
+	let t = e.code && cf[e.code];
+	return t ? H(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ia(e);
+}
+// src/staff/requests.ts
+var uf = (e, t = lf) => e instanceof q ? t(e.details) : String(e), df = class {
+	constructor(e) {
+		K(this, "data", I(null)), K(this, "problem", I(null)), K(this, "read", void 0), K(this, "generation", 0), this.read = e;
+	}
+	async load() {
+		this.generation += 1;
+		let { generation: e } = this;
+		for (let t = 0; e === this.generation; t += 1) try {
+			let t = await this.read();
+			if (e !== this.generation) return;
+			this.data.value = t, this.problem.value = null;
+			return;
+		} catch (n) {
+			if (!(n instanceof q)) throw n;
+			if (!n.retryable) {
+				e === this.generation && (this.problem.value = n);
+				return;
+			}
+			await io(Math.max(n.retryAfterMs, ro(t)));
+		}
+	}
+	cancel() {
+		this.generation += 1;
+	}
+};
+function ff(e, t, n = null) {
+	let r = M(() => new df(e), [t]);
+	return A(() => (r.load(), () => r.cancel()), [r, n]), r;
+}
+function pf(e = lf) {
+	let t = L(!1), n = L("");
+	return {
+		busy: t,
+		error: n,
+		run: async (r) => {
+			if (t.peek()) return !1;
+			t.value = !0, n.value = "";
+			try {
+				return await r(), !0;
+			} catch (t) {
+				return n.value = uf(t, e), !1;
+			} finally {
+				t.value = !1;
+			}
+		}
+	};
 }
 // src/conversation/composer/keys.ts
-function af(e) {
+function mf(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/conversation/composer/typing.ts
-var of = 1e3, sf = 5e3, cf = class {
+var hf = 1e3, gf = 5e3, _f = class {
 	constructor(e) {
 		K(this, "notify", void 0), K(this, "sentAt", -1e3), K(this, "isOn", !1), K(this, "idleTimer", void 0), K(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), sf), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + of - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), gf), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + hf - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -2095,15 +2259,15 @@ var of = 1e3, sf = 5e3, cf = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, lf = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function uf(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = M(null), l = M(r);
+}, ep = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function tp(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = j(null), l = j(r);
 	l.current = r;
-	let u = N(() => new cf((e, t) => l.current?.(e, t)), []), d = t.value;
-	st(() => {
+	let u = M(() => new _f((e, t) => l.current?.(e, t)), []), d = t.value;
+	ct(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), lf || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), j(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), ep || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), A(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -2122,8 +2286,8 @@ function uf(e) {
 				name: e.name ?? "text",
 				rows: 1,
 				dir: "auto",
-				"aria-label": e.label ?? V("write.label"),
-				placeholder: e.hint ?? V("write.hint"),
+				"aria-label": e.label ?? B("write.label"),
+				placeholder: e.hint ?? B("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -2134,13 +2298,13 @@ function uf(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && af(e) && (e.preventDefault(), f());
+					!i?.(e) && mf(e) && (e.preventDefault(), f());
 				}
 			}),
 			o ?? Z($, {
 				type: "submit",
 				primary: !0,
-				iconLabel: V("write.send"),
+				iconLabel: B("write.send"),
 				icon: mu,
 				class: "send"
 			})
@@ -2148,35 +2312,35 @@ function uf(e) {
 	});
 }
 // src/conversation/composer/draft.ts
-var df = new Map(), ff = new as("sessionStorage", "holdfast.tab.");
-function pf(e, t) {
-	let n = e.prefix + t, r = df.get(n);
+var np = new Map(), rp = new as("sessionStorage", "holdfast.tab.");
+function ip(e, t) {
+	let n = e.prefix + t, r = np.get(n);
 	if (r) return r;
-	let i = L(ff.get(n) ?? e.get(t) ?? "");
-	return ir(() => {
-		ff.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), df.set(n, i), i;
+	let i = I(rp.get(n) ?? e.get(t) ?? "");
+	return ar(() => {
+		rp.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), np.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function mf({ type: e, items: t }) {
+function ap({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function hf(e, { picked: t = [], values: n = {} }) {
-	let r = mf(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function op(e, { picked: t = [], values: n = {} }) {
+	let r = ap(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var gf = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function _f(e, { items: t }) {
+var sp = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function cp(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function ep(e, t) {
+function lp(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2185,13 +2349,13 @@ function ep(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var tp = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, np = String.raw`\p{sc=Latin}\d`, rp = `[${np}-]{1,63}`, ip = String.raw`[${np}][${np}._%+'-]{0,63}@(?:${rp}\.){1,8}\p{sc=Latin}{2,24}`, ap = RegExp(`(${tp})|${ip}`, "giu"), op = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, sp = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${op}`, "iu"), cp = 200, lp = {
+var up = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, dp = String.raw`\p{sc=Latin}\d`, fp = `[${dp}-]{1,63}`, pp = String.raw`[${dp}][${dp}._%+'-]{0,63}@(?:${fp}\.){1,8}\p{sc=Latin}{2,24}`, mp = RegExp(`(${up})|${pp}`, "giu"), hp = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, gp = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${hp}`, "iu"), _p = 200, em = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function up(e) {
-	let t = sp.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function tm(e) {
+	let t = gp.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -2199,12 +2363,12 @@ function up(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : lp[r] && i.pop()?.bracket !== lp[r] && (n = t);
+		}) : em[r] && i.pop()?.bracket !== em[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function dp(e) {
+function nm(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -2216,41 +2380,41 @@ function dp(e) {
 		return null;
 	}
 }
-var fp = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, pp = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, mp = (e) => new URL(dp(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function hp(e, t) {
+var rm = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, im = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, am = (e) => new URL(nm(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function om(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(ip, "gu"))?.some((e) => e !== o)) return !0;
-	let s = mp(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && gp(a).some((e) => typeof e != "string" && mp(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(fp) ?? []).some((e) => !pp.test(e) && !`.${s}`.endsWith(`.${mp(`https://${e}`)}`));
+	if (i && a.match(new RegExp(pp, "gu"))?.some((e) => e !== o)) return !0;
+	let s = am(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && sm(a).some((e) => typeof e != "string" && am(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(rm) ?? []).some((e) => !im.test(e) && !`.${s}`.endsWith(`.${am(`https://${e}`)}`));
 }
-function gp(e) {
+function sm(e) {
 	let t = [], n = 0;
-	ap.lastIndex = 0;
-	for (let r = 0; r < cp; r += 1) {
-		let r = ap.exec(e);
+	mp.lastIndex = 0;
+	for (let r = 0; r < _p; r += 1) {
+		let r = mp.exec(e);
 		if (!r) break;
-		let i = r[1] ? up(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : dp(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? tm(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : nm(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, ap.lastIndex = n);
+		}), n = r.index + i.length, mp.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var _p = L(null), em = 8, tm;
-async function nm() {
-	for (let e = 0; e < em && !_p.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, W).href;
+var cm = I(null), lm = 8, um;
+async function dm() {
+	for (let e = 0; e < lm && !cm.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, U).href;
 		try {
-			_p.value = await import(t);
+			cm.value = await import(t);
 		} catch {
-			await ro(no(e));
+			await io(ro(e));
 		}
 	}
-	tm = void 0;
+	um = void 0;
 }
-function rm({ href: e, dir: t, children: n }) {
+function fm({ href: e, dir: t, children: n }) {
 	return Z("a", {
 		href: e,
 		title: e,
@@ -2260,52 +2424,52 @@ function rm({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function im({ text: e }) {
-	return Z(x, { children: N(() => gp(e), [e]).map((e, t) => typeof e == "string" ? e : Z(rm, {
+function pm({ text: e }) {
+	return Z(x, { children: M(() => sm(e), [e]).map((e, t) => typeof e == "string" ? e : Z(fm, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function am(e, t = !1) {
-	if (typeof e == "string") return t ? e : Z(im, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? dp(e.href ?? "") : null;
+function mm(e, t = !1) {
+	if (typeof e == "string") return t ? e : Z(pm, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? nm(e.href ?? "") : null;
 	if (n === "hr") return Z("hr", {});
-	if (a && hp(sm(e), a)) {
-		let t = Z(rm, {
+	if (a && om(gm(e), a)) {
+		let t = Z(fm, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			sm(e),
+			gm(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => am(e, t || a !== null));
-	return a ? Z(rm, {
+	let o = r.map((e) => mm(e, t || a !== null));
+	return a ? Z(fm, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === sm(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === gm(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function om({ text: e, markdown: t }) {
-	let n = t ? _p.value?.parse : void 0;
+function hm({ text: e, markdown: t }) {
+	let n = t ? cm.value?.parse : void 0;
 	return Z("div", {
 		class: "text",
 		dir: "auto",
-		children: N(() => n?.(e)?.map((e) => am(e)) ?? Z(im, { text: e }), [e, n])
+		children: M(() => n?.(e)?.map((e) => mm(e)) ?? Z(pm, { text: e }), [e, n])
 	});
 }
-var sm = (e) => typeof e == "string" ? e : e.children.map(sm).join("") + ([
+var gm = (e) => typeof e == "string" ? e : e.children.map(gm).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), cm = (e) => _p.value?.parse(e)?.map(sm).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), _m = (e) => cm.value?.parse(e)?.map(gm).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function lm({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = ep(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
+function eh({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = lp(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -2321,7 +2485,7 @@ function lm({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && fm(() => n({ picked: t }))(e);
+			t.length && rh(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Z("label", {
 			class: "reply",
@@ -2329,26 +2493,26 @@ function lm({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Z(um, { item: e })]
+			}), Z(th, { item: e })]
 		}, e.id)), Z($, {
 			type: "submit",
 			primary: !0,
-			children: o || V("write.send")
+			children: o || B("write.send")
 		})]
 	}) : Z("div", {
 		class: "rich",
 		children: c((e) => Z("button", {
 			type: "button",
 			class: "reply",
-			onClick: fm(() => n({ picked: [e.id ?? ""] })),
-			children: [Z(um, { item: e }), Z(nu, { mirror: !0 })]
+			onClick: rh(() => n({ picked: [e.id ?? ""] })),
+			children: [Z(th, { item: e }), Z(nu, { mirror: !0 })]
 		}, e.id))
-	}) : Z(x, { children: c((e) => Z(dm, {
+	}) : Z(x, { children: c((e) => Z(nh, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var um = ({ item: { title: e, text: t } }) => Z("span", {
+var th = ({ item: { title: e, text: t } }) => Z("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Z("b", { children: e }), t && Z("span", {
@@ -2356,7 +2520,7 @@ var um = ({ item: { title: e, text: t } }) => Z("span", {
 		children: t
 	})]
 });
-function dm({ item: e, isPicked: t }) {
+function nh({ item: e, isPicked: t }) {
 	return Z("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
@@ -2364,46 +2528,46 @@ function dm({ item: e, isPicked: t }) {
 		children: [t && Z(ml, { size: "small" }), e.title]
 	});
 }
-var fm = (e) => ({ currentTarget: t }) => {
+var rh = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function pm({ content: e, pictures: t }) {
+function ih({ content: e, pictures: t }) {
 	return Z("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Z("div", {
 			class: "slide",
 			children: [
-				t && Z(_m, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Z(gm, {
+				t && Z(ch, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Z(sh, {
 					url: a,
-					title: n || hm(a)
-				}) : Z(mm, {
+					title: n || oh(a)
+				}) : Z(ah, {
 					title: n,
 					file: o
 				}),
 				r && Z("span", {
 					class: "soft",
 					dir: "auto",
-					children: Z(im, { text: r })
+					children: Z(pm, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var mm = ({ title: e, file: t }) => Z("span", {
+var ah = ({ title: e, file: t }) => Z("span", {
 	class: "row",
 	"data-file": t,
 	children: [Z(gu, {}), Z("b", {
 		dir: "auto",
 		children: e
 	})]
-}), hm = (e) => {
-	let t = dp(e);
+}), oh = (e) => {
+	let t = nm(e);
 	return t ? new URL(t).host : e;
 };
-function gm({ url: e, title: t }) {
+function sh({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Z("a", {
 		class: "reply",
 		href: e,
@@ -2424,7 +2588,7 @@ function gm({ url: e, title: t }) {
 		children: t
 	});
 }
-function _m({ url: e }) {
+function ch({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Z("img", {
 		src: e,
 		alt: "",
@@ -2436,20 +2600,20 @@ function _m({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var eh = {
+var lh = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, th = {
+}, uh = {
 	email: "email",
 	phone: "tel"
-}, nh = ({ at: e = "", minutes: t }) => t ? `${H(e)} – ${H(Date.parse(e) + t * 6e4)}` : H(e), rh = {
-	quick_replies: lm,
-	list: lm,
+}, dh = ({ at: e = "", minutes: t }) => t ? `${V(e)} – ${V(Date.parse(e) + t * 6e4)}` : V(e), fh = {
+	quick_replies: eh,
+	list: eh,
 	time: function({ content: e, given: t, pick: n }) {
 		return Z("div", {
 			class: "rich",
-			children: ep(e.items, ({ at: e = "" }) => da(e)).map(([e, r]) => Z("div", {
+			children: lp(e.items, ({ at: e = "" }) => fa(e)).map(([e, r]) => Z("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2459,11 +2623,11 @@ var eh = {
 				}), r.map((e) => n ? Z("button", {
 					type: "button",
 					class: "reply",
-					title: ca(e.at ?? ""),
-					onClick: fm(() => n({ picked: [e.id ?? ""] })),
-					children: nh(e)
-				}, e.id) : Z(dm, {
-					item: { title: nh(e) },
+					title: la(e.at ?? ""),
+					onClick: rh(() => n({ picked: [e.id ?? ""] })),
+					children: dh(e)
+				}, e.id) : Z(nh, {
+					item: { title: dh(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2477,7 +2641,7 @@ var eh = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Z("li", {
 				class: "slide",
 				children: [
-					r && Z(_m, { url: a }),
+					r && Z(ch, { url: a }),
 					Z("b", {
 						dir: "auto",
 						children: e
@@ -2485,17 +2649,17 @@ var eh = {
 					i && Z("span", {
 						class: "soft",
 						dir: "auto",
-						children: Z(im, { text: i })
+						children: Z(pm, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? Z(gm, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Z(sh, {
 						url: i,
 						title: r
 					}, r) : n ? Z("button", {
 						type: "button",
 						class: "reply",
-						onClick: fm(() => n({ picked: [e] })),
+						onClick: rh(() => n({ picked: [e] })),
 						children: r
-					}, e) : Z(dm, {
+					}, e) : Z(nh, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2510,25 +2674,25 @@ var eh = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && fm(() => n({ values: r }))(e);
+				Object.keys(r).length && rh(() => n({ values: r }))(e);
 			},
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(od, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : V("form.optional")),
+				hint: n ?? (i ? void 0 : B("form.optional")),
 				required: i,
-				type: eh[r] ?? "text",
+				type: lh[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: th[r] ?? "on",
+				autocomplete: uh[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: V("form.choose")
+				emptyLabel: B("form.choose")
 			}, e)), Z($, {
 				type: "submit",
 				primary: !0,
-				children: i || V("write.send")
+				children: i || B("write.send")
 			})]
 		}) : Z("dl", {
 			class: "filled",
@@ -2541,11 +2705,11 @@ var eh = {
 			})] }, e))
 		});
 	},
-	link: pm,
-	media: pm
+	link: ih,
+	media: ih
 };
-function ih({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = rh[e.type];
+function ph({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = fh[e.type];
 	return i ? Z(i, {
 		content: e,
 		given: t,
@@ -2553,11 +2717,11 @@ function ih({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function ah({ event: e, model: t, customer: n }) {
+function mh({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Z(ih, {
+	if (!n) return Z(ph, {
 		content: r,
 		given: o
 	});
@@ -2566,10 +2730,10 @@ function ah({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Z(ih, {
+	].includes(r.type) ? null : Z(ph, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(hf(r, e), {
+		pick: s ? void 0 : (e) => n(op(r, e), {
 			to: i,
 			...e
 		}),
@@ -2577,22 +2741,22 @@ function ah({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function oh(e) {
+function hh(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-var sh = {
+var gh = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, ch = ({ kind: e }) => sh[e] ?? !0;
+}, _h = ({ kind: e }) => gh[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function lh({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = M(null), a = !!r?.limits.value?.allowed, o = M(t);
-	return o.current = t, j(() => void r?.loadLimits(), [r]), j(() => {
+function eg({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = j(null), a = !!r?.limits.value?.allowed, o = j(t);
+	return o.current = t, A(() => void r?.loadLimits(), [r]), A(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return dh(e, (e) => r.add(e, o.current));
+		if (r && e && a) return ng(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
 		ref: i,
 		type: "file",
@@ -2606,16 +2770,16 @@ function lh({ model: e, audience: t = "all", low: n = !1 }) {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: V("file.send"),
+		iconLabel: B("file.send"),
 		icon: iu,
 		onClick: () => i.current?.click()
 	})] });
 }
-var uh = (e) => [...e?.files ?? []];
-function dh(e, t) {
+var tg = (e) => [...e?.files ?? []];
+function ng(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = uh(e.clipboardData);
+		let n = tg(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2623,33 +2787,33 @@ function dh(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = uh(e.dataTransfer);
+		let n = tg(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var fh = [
+var rg = [
 	410,
 	413,
 	415,
 	422
 ];
-function ph({ model: e }) {
+function ig({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? Z("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": V("file.pending"),
-		children: t.uploads.value.map((t) => Z(mh, {
+		"aria-label": B("file.pending"),
+		children: t.uploads.value.map((t) => Z(ag, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function mh({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = z(t.name), s = () => a.files?.cancel(e);
+function ag({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = R(t.name), s = () => a.files?.cancel(e);
 	return Z("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Z("div", {
@@ -2665,44 +2829,44 @@ function mh({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: V("file.cancel", { file: o }),
+					iconLabel: B("file.cancel", { file: o }),
 					icon: pu,
 					onClick: s
 				}),
 				!i && Z("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": V("file.progress", { file: o })
+					"aria-label": B("file.progress", { file: o })
 				})
 			]
 		}), i ? Z("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Z("p", { children: ra(i) }),
-				!fh.includes(i.status ?? 0) && Z($, {
+				Z("p", { children: ia(i) }),
+				!rg.includes(i.status ?? 0) && Z($, {
 					onClick: () => a.files?.retry(e),
-					children: V("file.again")
+					children: B("file.again")
 				}),
 				Z($, {
 					bare: !0,
 					onClick: s,
-					children: V("talk.throwAway")
+					children: B("talk.throwAway")
 				})
 			]
 		}) : Z("span", {
 			class: "at",
-			children: t.size > 0 && V("file.sent", {
-				sent: ta(n),
-				all: ta(t.size)
+			children: t.size > 0 && B("file.sent", {
+				sent: na(n),
+				all: na(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/files/files.ts
-var hh = 4, gh = 24e4, _h = lo, eg = class {
+var og = 4, sg = 24e4, cg = lo, lg = class {
 	constructor(e, t, n = "") {
-		K(this, "uploads", L([])), K(this, "limits", L(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		K(this, "uploads", I([])), K(this, "limits", I(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2710,11 +2874,11 @@ var hh = 4, gh = 24e4, _h = lo, eg = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await _h("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await cg("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: G(),
+			id: W(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2728,7 +2892,7 @@ var hh = 4, gh = 24e4, _h = lo, eg = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: G(),
+			id: W(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2741,14 +2905,14 @@ var hh = 4, gh = 24e4, _h = lo, eg = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: G(),
+			id: W(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = _h("GET /v1/sessions/{session}/files/{seq}", {
+		let r = cg("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2757,15 +2921,15 @@ var hh = 4, gh = 24e4, _h = lo, eg = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), W).href
+			url: new URL(e.url.slice(1), U).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + gh
+			until: Date.now() + sg
 		}), r;
 	}
 	remove(e) {
-		return _h("DELETE /v1/sessions/{session}/files/{seq}", {
+		return cg("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2782,11 +2946,11 @@ var hh = 4, gh = 24e4, _h = lo, eg = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hh && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= og && !!n?.status;
 				n && so(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ro(Math.max(n.retry_ms ?? 0, no(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await io(Math.max(n.retry_ms ?? 0, ro(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2797,14 +2961,14 @@ var hh = 4, gh = 24e4, _h = lo, eg = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, W)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, U)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...tg(t),
+					...ug(t),
 					status: e
 				});
 			}, this.current = {
@@ -2814,7 +2978,7 @@ var hh = 4, gh = 24e4, _h = lo, eg = class {
 		});
 	}
 };
-function tg(e) {
+function ug(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2822,11 +2986,11 @@ function tg(e) {
 	}
 }
 // src/conversation/model.ts
-var ng = 30, rg = 8e3, ig = 9e5, ag = class {
+var dg = 30, fg = 8e3, pg = 9e5, mg = class {
 	constructor(e) {
-		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", L([])), K(this, "parties", L(new Map())), K(this, "outbox", L([])), K(this, "typists", L(new Map())), K(this, "answers", L(new Map())), K(this, "originals", L(new Map())), K(this, "read", L(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
+		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", I([])), K(this, "parties", I(new Map())), K(this, "outbox", I([])), K(this, "typists", I(new Map())), K(this, "answers", I(new Map())), K(this, "originals", I(new Map())), K(this, "read", I(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new eg(t, e.token, e.through) : null, this.thread = new ns({
+		this.options = e, this.session = t, this.files = e.token ? new lg(t, e.token, e.through) : null, this.thread = new ns({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2864,17 +3028,17 @@ var ng = 30, rg = 8e3, ig = 9e5, ag = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), rg))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), fg))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), ig);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), pg);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => oh(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => hh(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2894,7 +3058,7 @@ var ng = 30, rg = 8e3, ig = 9e5, ag = class {
 		this.thread.dispose();
 	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), oh(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), hh(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2915,22 +3079,22 @@ var ng = 30, rg = 8e3, ig = 9e5, ag = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= ng ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), ng - e);
+		e >= dg ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), dg - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), nn(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), rn(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function og({ model: e, onEdit: t, explain: n = ra, describeWrite: r = () => "", actions: i, id: a }) {
+function hg({ model: e, onEdit: t, explain: n = ia, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Z("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": V("talk.pending"),
+		"aria-label": B("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
 			return Z("div", {
@@ -2943,17 +3107,17 @@ function og({ model: e, onEdit: t, explain: n = ra, describeWrite: r = () => "",
 						children: Z("p", {
 							class: "text",
 							dir: "auto",
-							children: Z(im, { text: a.frame.content ? _f(o, a.frame.content) : o })
+							children: Z(pm, { text: a.frame.content ? cp(o, a.frame.content) : o })
 						})
 					}),
-					s ? Z(sg, {
+					s ? Z(gg, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
 					}) : Z("span", {
 						class: "at state",
-						children: [Z(eu, { size: "small" }), V("talk.sending")]
+						children: [Z(eu, { size: "small" }), B("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2961,7 +3125,7 @@ function og({ model: e, onEdit: t, explain: n = ra, describeWrite: r = () => "",
 		})
 	});
 }
-function sg({ entry: e, reason: t, model: n, onEdit: r }) {
+function gg({ entry: e, reason: t, model: n, onEdit: r }) {
 	return Z("div", {
 		class: "why",
 		role: "alert",
@@ -2970,46 +3134,46 @@ function sg({ entry: e, reason: t, model: n, onEdit: r }) {
 			e.frame.text !== void 0 && Z($, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: V("talk.takeBack")
+				children: B("talk.takeBack")
 			}),
 			Z($, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: V("talk.throwAway")
+				children: B("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var cg = {
+var _g = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function lg(e) {
-	return z(e?.nick || V("talk.someone"));
+function e_(e) {
+	return R(e?.nick || B("talk.someone"));
 }
-var ug = (e, t) => {
+var t_ = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: lg(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : B(e, { name: e_(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return V(cg[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? V("talk.renamed", { name: z(e.nick) }) : e.kind === "file" ? V("talk.file", {
-			name: lg(t.party(e.by)),
-			file: z(e.name)
+		case "closed": return B(_g[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? B("talk.renamed", { name: R(e.nick) }) : e.kind === "file" ? B("talk.file", {
+			name: e_(t.party(e.by)),
+			file: R(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function dg({ model: e }) {
+function n_({ model: e }) {
 	return Z("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
@@ -3023,7 +3187,7 @@ function dg({ model: e }) {
 					class: "what",
 					children: [Z("span", {
 						class: "unseen",
-						children: V("talk.typing", { name: lg(r) })
+						children: B("talk.typing", { name: e_(r) })
 					}), n ? Z("span", {
 						class: "preview",
 						dir: "auto",
@@ -3043,26 +3207,26 @@ function dg({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function fg({ label: e, by: t, model: n }) {
+function r_({ label: e, by: t, model: n }) {
 	return e ? Z("p", {
 		class: "author",
 		children: e
 	}) : Z("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? V("talk.you") : lg(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? B("talk.you") : e_(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var pg = [
+var i_ = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function mg({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
-	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = R(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+function a_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = L(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = pg.includes(c) && !!t.files && !p.value;
+	}, () => p.value = !0), h = i_.includes(c) && !!t.files && !p.value;
 	return Z("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
@@ -3076,15 +3240,15 @@ function mg({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 			Z("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? Z("b", { children: r }) : Z(fg, {
+					r ? Z("b", { children: r }) : Z(r_, {
 						label: i,
 						by: u,
 						model: t
 					}),
 					n ? Z("p", {
 						class: "soft",
-						children: V("file.gone", { file: z(o) })
-					}) : h ? Z(hg, {
+						children: B("file.gone", { file: R(o) })
+					}) : h ? Z(o_, {
 						seq: l,
 						name: o,
 						model: t,
@@ -3103,39 +3267,39 @@ function mg({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 							}),
 							Z("span", {
 								class: "soft",
-								children: ta(s)
+								children: na(s)
 							}),
 							t.files && Z(fu, {}),
 							t.files && Z("span", {
 								class: "unseen",
-								children: V("file.save")
+								children: B("file.save")
 							})
 						]
 					}),
 					p.value && !n && Z("p", {
 						class: "trouble",
-						children: V("file.trouble")
+						children: B("file.trouble")
 					})
 				]
 			}),
 			Z("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && Z(gg, {
+				children: [!n && t.files?.through === "" && (f || a) && Z(s_, {
 					seq: l,
 					name: o,
 					model: t
 				}), Z("time", {
 					dateTime: d,
-					title: ca(d),
-					children: H(d)
+					title: la(d),
+					children: V(d)
 				})]
 			})
 		]
 	});
 }
-function hg({ seq: e, name: t, model: n, onError: r }) {
-	let i = R(""), a = R(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	j(() => void o(!1), [e]);
+function o_({ seq: e, name: t, model: n, onError: r }) {
+	let i = L(""), a = L(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	A(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
@@ -3152,7 +3316,7 @@ function hg({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": V("file.open", { file: z(t) }),
+		"aria-label": B("file.open", { file: R(t) }),
 		children: Z("img", {
 			src: i.value || void 0,
 			alt: t,
@@ -3163,8 +3327,8 @@ function hg({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function gg({ seq: e, name: t, model: n }) {
-	let r = R(!1), i = () => {
+function s_({ seq: e, name: t, model: n }) {
+	let r = L(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
 	return r.value ? Z($, {
@@ -3172,31 +3336,31 @@ function gg({ seq: e, name: t, model: n }) {
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: V("file.sure")
+		children: B("file.sure")
 	}) : Z($, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: V("file.remove", { file: z(t) }),
+		iconLabel: B("file.remove", { file: R(t) }),
 		icon: pu,
 		onClick: i
 	});
 }
 // src/conversation/timeline/Day.tsx
-var _g = L(Date.now());
+var c_ = I(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(_g.value).getDate() && (_g.value = Date.now());
+	new Date().getDate() !== new Date(c_.value).getDate() && (c_.value = Date.now());
 }, 3e4);
-function e_({ at: e }) {
+function l_({ at: e }) {
 	return Z("p", {
 		class: "day",
-		children: da(e, _g.value)
+		children: fa(e, c_.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function t_({ event: e, model: t, original: n, shown: r = e.text }) {
+function u_({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Z(x, { children: [Z(om, {
+	return Z(x, { children: [Z(hm, {
 		text: i ? i.text : r,
 		markdown: o
 	}), i && Z("p", {
@@ -3204,20 +3368,20 @@ function t_({ event: e, model: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var n_ = ({ at: e }) => Z("time", {
+var d_ = ({ at: e }) => Z("time", {
 	dateTime: e,
-	title: ca(e),
-	children: H(e)
+	title: la(e),
+	children: V(e)
 });
-function r_({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function f_({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Z(a_, {
+	if (r !== null) return Z(m_, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(ah, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(mh, {
 		event: o,
 		model: t,
 		customer: n
@@ -3235,16 +3399,16 @@ function r_({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			Z("div", {
 				class: "what",
 				children: [
-					Z(fg, {
+					Z(r_, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					Z(t_, {
+					Z(u_, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? _f(o.text, u) : o.text
+						shown: u ? cp(o.text, u) : o.text
 					}),
 					!n && d
 				]
@@ -3252,22 +3416,22 @@ function r_({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			n && d,
 			Z("span", {
 				class: "at",
-				children: [s && Z(i_, {
+				children: [s && Z(p_, {
 					seq: o.seq,
 					model: t
-				}), Z(n_, { at: o.at })]
+				}), Z(d_, { at: o.at })]
 			})
 		]
 	});
 }
-function i_({ seq: e, model: t }) {
+function p_({ seq: e, model: t }) {
 	let n = t.read.value >= e;
 	return Z(x, { children: [Z(n ? _l : ml, { size: "small" }), Z("span", {
 		class: "mark",
-		children: V(n ? "talk.read" : "talk.sent")
+		children: B(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function a_({ event: e, to: t, ...n }) {
+function m_({ event: e, to: t, ...n }) {
 	return Z("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
@@ -3276,25 +3440,25 @@ function a_({ event: e, to: t, ...n }) {
 			Z(hl, {}),
 			Z("div", {
 				class: "what",
-				children: [Z("b", { children: t }), Z(t_, {
+				children: [Z("b", { children: t }), Z(u_, {
 					event: e,
 					...n
 				})]
 			}),
 			Z("span", {
 				class: "at",
-				children: Z(n_, { at: e.at })
+				children: Z(d_, { at: e.at })
 			})
 		]
 	});
 }
-function o_({ event: e, model: t }) {
+function h_({ event: e, model: t }) {
 	let { url: n } = e;
 	return Z("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : lg(t.parties.value.get(e.by ?? 0)) }),
+			B("talk.shared", { name: t.isMine(e.by) ? B("talk.you") : e_(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Z("a", {
 				href: n,
@@ -3310,58 +3474,58 @@ function o_({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var s_ = (e) => `e${e.seq}`;
-function c_(e, { model: t, describe: n, unread: r }) {
+var g_ = (e) => `e${e.seq}`;
+function __(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = l_(s, t, n, a);
-		e && (o && la(o.at, s.at) === 0 || i.push({
+		let e = e1(s, t, n, a);
+		e && (o && ua(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), u_(i.at(-1), e), i.push(e), o = s);
+		}), t1(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function l_(e, t, n, r) {
+function e1(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: s_(e),
+		key: g_(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: s_(e),
+		key: g_(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: s_(e),
+		key: g_(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: s_(e),
+		key: g_(e),
 		event: e,
 		text: i
 	};
 }
-function u_(e, t) {
+function t1(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var d_ = 120, f_ = 80;
-function p_({ model: e, describe: t = ug, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = M(null), u = M(!0), d = M(0), f = M(0), p = R(d_), m = N(() => _n(() => (e.parties.value, c_(e.events.value, {
+var n1 = 120, r1 = 80;
+function i1({ model: e, describe: t = t_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = j(null), u = j(!0), d = j(0), f = j(0), p = L(n1), m = M(() => er(() => (e.parties.value, __(e.events.value, {
 		model: e,
 		describe: (n) => t(n, e),
 		unread: o
@@ -3374,11 +3538,11 @@ function p_({ model: e, describe: t = ug, whisper: n, author: r, original: i, cu
 		e && u.current && (e.scrollTop = e.scrollHeight);
 	}, v = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += d_);
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += n1);
 	};
-	return st(() => {
+	return ct(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), st(_), st(() => void (_p.peek() ? Promise.resolve() : tm ??= nm()), []), j(() => {
+	}, [p.value]), ct(_), ct(() => void (cm.peek() ? Promise.resolve() : um ??= dm()), []), A(() => {
 		let { current: e } = l;
 		if (!e) return;
 		let t = new ResizeObserver(_);
@@ -3393,12 +3557,12 @@ function p_({ model: e, describe: t = ug, whisper: n, author: r, original: i, cu
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < f_;
-			u.current = n || u.current && !t, e.scrollTop < f_ ? v() : u.current && p.value > d_ && (p.value = d_);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < r1;
+			u.current = n || u.current && !t, e.scrollTop < r1 ? v() : u.current && p.value > n1 && (p.value = n1);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": V("talk.messages"),
+		"aria-label": B("talk.messages"),
 		children: Z("div", {
 			class: r ? "flow authored" : "flow",
 			children: [
@@ -3406,15 +3570,15 @@ function p_({ model: e, describe: t = ug, whisper: n, author: r, original: i, cu
 					type: "button",
 					class: "button bare earlier",
 					onClick: v,
-					children: V("talk.earlier")
+					children: B("talk.earlier")
 				}),
 				Z("div", {
 					class: "log",
 					id: s,
 					role: "log",
-					"aria-label": V("talk.messages"),
+					"aria-label": B("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => Z(m_, {
+					children: h.map((t) => Z(a1, {
 						row: t,
 						model: e,
 						whisper: n,
@@ -3428,23 +3592,23 @@ function p_({ model: e, describe: t = ug, whisper: n, author: r, original: i, cu
 		})
 	});
 }
-function m_({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function a1({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Z(e_, { at: e.at });
+		case "day": return Z(l_, { at: e.at });
 		case "new": return Z("p", {
 			class: "fresh",
-			children: V("talk.new")
+			children: B("talk.new")
 		});
 		case "line": return Z("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Z(o_, {
+		case "link": return Z(h_, {
 			event: e.event,
 			model: t
 		});
-		case "file": return Z(mg, {
+		case "file": return Z(a_, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3452,7 +3616,7 @@ function m_({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Z(r_, {
+		case "message": return Z(f_, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3463,17 +3627,17 @@ function m_({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/staff/time.ts
-var h_ = 5e3, g_ = L(io.now()), __ = L(!0), e1 = L(io.now());
-function t1(e) {
+var o1 = 5e3, s1 = I(G.now()), c1 = I(!0), l1 = I(G.now());
+function u1(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		__.value = Date.now() - (n || t) < h_, n && (e1.value = n + io.skew), __.value && (g_.value = io.now());
+		c1.value = Date.now() - (n || t) < o1, n && (l1.value = n + G.skew), c1.value && (s1.value = G.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var n1 = (e) => Math.max(0, Math.floor((g_.value - Date.parse(e)) / 1e3)), r1 = [
+var d1 = (e) => Math.max(0, Math.floor((s1.value - Date.parse(e)) / 1e3)), f1 = [
 	{
 		page: "",
 		icon: nl,
@@ -3496,32 +3660,32 @@ var n1 = (e) => Math.max(0, Math.floor((g_.value - Date.parse(e)) / 1e3)), r1 = 
 		word: "page.responses",
 		isShown: () => cs.value || ls.value
 	}
-], i1 = (e) => new URL(e || ".", W).href, a1 = "holdfast-desk", o1 = "holdfast-beside", s1 = (e, t) => ({
-	href: `${i1(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? o1 : t === "" ? a1 : void 0
+], p1 = (e) => new URL(e || ".", U).href, m1 = "holdfast-desk", h1 = "holdfast-beside", g1 = (e, t) => ({
+	href: `${p1(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? h1 : t === "" ? m1 : void 0
 });
-function c1({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return j(() => t1(() => t.lastReceivedAt), [t]), j(() => {
-		e === "" && (window.name = a1);
+function _1({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return A(() => u1(() => t.lastReceivedAt), [t]), A(() => {
+		e === "" && (window.name = m1);
 	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
 			Z("nav", {
 				class: "rail",
-				"aria-label": U("page.all"),
+				"aria-label": H("page.all"),
 				children: [
 					Z(tl, { class: "mark" }),
-					r1.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...s1(e, t),
+					f1.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...g1(e, t),
 						"aria-current": t === e ? "page" : void 0,
-						children: [Z(n, { size: "large" }), Z("span", { children: U(r) })]
+						children: [Z(n, { size: "large" }), Z("span", { children: H(r) })]
 					}, t)),
-					Z(u1, {})
+					Z(t0, {})
 				]
 			}),
 			a,
 			Z("footer", {
-				class: `status ${__.value ? "" : "lost"}`,
+				class: `status ${c1.value ? "" : "lost"}`,
 				children: [
 					n,
 					Z("span", { class: "grow" }),
@@ -3530,38 +3694,38 @@ function c1({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 						class: "keys",
 						onClick: r,
 						children: [
-							U("status.keys"),
+							H("status.keys"),
 							" ",
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(l1, { state: t.state.value })
+					Z(e0, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function l1({ state: e }) {
-	let t = sa(e1.value);
+function e0({ state: e }) {
+	let t = ca(l1.value);
 	return Z(x, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Z("span", { class: `dot ${__.value ? "on" : ""}` }), U(__.value ? "status.current" : "status.lost", { time: t })]
+		children: [Z("span", { class: `dot ${c1.value ? "on" : ""}` }), H(c1.value ? "status.current" : "status.lost", { time: t })]
 	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: __.value ? "" : U("status.away")
+		children: c1.value ? "" : H("status.away")
 	})] });
 }
-function u1() {
+function t0() {
 	let e = J.value?.nick ?? J.value?.agent ?? "";
 	return Z("div", {
 		class: "self",
 		children: [Z("button", {
 			type: "button",
 			popovertarget: "self",
-			"aria-label": U("self.menu", { name: e }),
+			"aria-label": H("self.menu", { name: e }),
 			title: e,
 			children: Z(sd, {
 				name: e,
@@ -3577,85 +3741,113 @@ function u1() {
 			}) }), Z($, {
 				small: !0,
 				onClick: () => void rc(),
-				children: U("self.signOut")
+				children: H("self.signOut")
 			})]
 		})]
 	});
 }
+// src/staff/sso/popup.ts
+var n0 = "popup-", r0 = 500, i0 = () => window.parent !== window, a0 = () => window.open("", "_blank", "popup,width=520,height=680");
+function o0(e) {
+	return new Promise((t) => {
+		let n = (n) => {
+			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
+		}, r = ({ source: t, origin: r, data: i }) => {
+			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
+		}, i = setInterval(() => e.closed && n(null), r0);
+		addEventListener("message", r);
+	});
+}
 // src/staff/sso/flow.ts
-var d1 = 45e3, f1 = 1e3, p1 = () => fs("GET /v1/sign-in", { timeoutMs: d1 });
-async function m1(e) {
+var s0 = 45e3, c0 = 1e3, l0 = () => fs("GET /v1/sign-in", { timeoutMs: s0 });
+async function u0(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function h1(e) {
+async function d0(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	let t = await p1().catch(() => null);
-	if (!t) return { reason: "silent" };
-	let n = t.providers.find((t) => t.provider === e);
-	if (!n?.authorize || !/^https?:\/\/[^/]/.test(n.authorize)) return { reason: "unavailable" };
-	let [r, i, a] = [
-		G(),
-		G(),
-		G() + G()
-	];
-	os.set("sso", {
+	if (i0()) return f0(e);
+	let t = await p0(e, W());
+	return "reason" in t ? t : (os.set("sso", t.pending), location.assign(t.url), null);
+}
+async function f0(e) {
+	let t = a0();
+	if (!t) return { reason: "blocked" };
+	let n = await p0(e, n0 + W());
+	if ("reason" in n) return t.close(), n;
+	t.location.href = n.url.href;
+	let r = await o0(t);
+	return r ? h0(r, n.pending, _s) : { reason: "denied" };
+}
+async function p0(e, t) {
+	let n = await l0().catch(() => null);
+	if (!n) return { reason: "silent" };
+	let r = n.providers.find((t) => t.provider === e);
+	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
+	let [i, a] = [W(), W() + W()], o = {
 		provider: e,
-		issuer: n.issuer,
-		state: r,
+		issuer: r.issuer,
+		state: t,
 		nonce: i,
 		verifier: a,
 		page: location.href
-	});
-	let o = new URL(n.authorize), s = {
+	}, s = new URL(r.authorize), c = {
 		response_type: "code",
-		client_id: n.client,
-		redirect_uri: W.href,
-		scope: n.scope,
-		state: r,
+		client_id: r.client,
+		redirect_uri: U.href,
+		scope: r.scope,
+		state: t,
 		nonce: i,
-		code_challenge: await m1(a),
+		code_challenge: await u0(a),
 		code_challenge_method: "S256",
 		...ss.get("signedOut") ? { max_age: "0" } : {}
 	};
-	for (let [e, t] of Object.entries(s)) o.searchParams.set(e, t);
-	return location.assign(o), null;
+	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
+	return {
+		url: s,
+		pending: o
+	};
 }
-async function g1() {
-	let e = new URLSearchParams(location.search), t = os.get("sso");
-	os.remove("sso"), history.replaceState(null, "", t?.page ?? W.href);
-	let n = await _1(e, t);
+async function m0() {
+	let e = new URLSearchParams(location.search);
+	if (function(e) {
+		let t = window.opener;
+		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
+	}(e)) return;
+	let t = os.get("sso");
+	os.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
+	let n = await h0(e, t, gs);
 	n && os.set("ssoFailure", n), location.reload();
 }
-async function _1(e, t) {
+async function h0(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
-	let { provider: n, issuer: r, verifier: i, nonce: a } = t, [o, s] = [e.get("iss"), e.get("code")];
-	if (o && r && o.replace(/\/+$/, "") !== r.replace(/\/+$/, "")) return { reason: "stale" };
-	if (!s) return {
+	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
+	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
+	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, f1)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, c0)
 	};
 	try {
-		return gs(await fs("POST /v1/sign-in", {
+		return n(await fs("POST /v1/sign-in", {
 			body: {
-				provider: n,
-				code: s,
-				verifier: i,
-				nonce: a,
-				redirect: W.href,
+				provider: r,
+				code: c,
+				verifier: a,
+				nonce: o,
+				redirect: U.href,
 				device: ms()
 			},
-			timeoutMs: d1
+			timeoutMs: s0
 		})), ss.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof q) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: eo(e.message)
+			detail: to(e.message)
 		};
 	}
 }
 // src/staff/sso/i18n.ts
-var e0 = {
+var g0 = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -3663,12 +3855,13 @@ var e0 = {
 	insecure: "Single sign-on requires HTTPS. Open this page at its https:// address.",
 	unavailable: "The identity provider is unavailable. Try again in a moment.",
 	stale: "This sign-in has expired or was started in another tab. Please try again.",
+	blocked: "The browser blocked the sign-in window. Allow pop-ups for this site and try again.",
 	denied: "The identity provider did not sign you in.",
 	noGroup: "Your account has no access to Holdfast.",
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, t0 = {
+}, _0 = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -3676,51 +3869,52 @@ var e0 = {
 	insecure: "Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.",
 	unavailable: "Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
 	stale: "Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.",
+	blocked: "Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.",
 	denied: "Der Identitätsanbieter hat Sie nicht angemeldet.",
 	noGroup: "Ihr Konto hat keinen Zugriff auf Holdfast.",
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, n0 = si(e0, { de: async () => ({ default: t0 }) }), r0 = (e) => e && {
-	text: n0(e.reason),
+}, ev = ci(g0, { de: async () => ({ default: _0 }) }), tv = (e) => e && {
+	text: ev(e.reason),
 	detail: e.detail
 };
-function i0() {
+function nv() {
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
 			class: "methods",
 			children: [
 				Z(tl, { class: "mark" }),
-				Z("h1", { children: U("signIn.title") }),
-				Z(a0, {})
+				Z("h1", { children: H("signIn.title") }),
+				Z(rv, {})
 			]
 		})
 	});
 }
-function a0() {
-	let { value: e } = R(function() {
+function rv() {
+	let { value: e } = L(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
-	return j(() => {
-		e && g1();
+	return A(() => {
+		e && m0();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: n0("finishing")
-	}) : Z(o0, {});
+		children: ev("finishing")
+	}) : Z(iv, {});
 }
-function o0() {
-	let e = R(ss.get("methods")), t = R(null);
-	j(() => {
-		t.value = r0(function() {
+function iv() {
+	let e = L(ss.get("methods")), t = L(null);
+	A(() => {
+		t.value = tv(function() {
 			let e = os.get("ssoFailure");
 			return os.remove("ssoFailure"), e;
-		}()), uo(p1).then((t) => {
+		}()), uo(l0).then((t) => {
 			ss.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = us.value, i = r && (r === "sign_out_unconfirmed" ? n0("unconfirmed") : rf({ code: r })), a = Z(s0, {
+	let n = e.value?.providers ?? [], r = us.value, i = r && (r === "sign_out_unconfirmed" ? ev("unconfirmed") : lf({ code: r })), a = Z(av, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -3735,27 +3929,27 @@ function o0() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = r0(await h1(e)),
-			children: n0("continue", { title: n })
+			onClick: async () => t.value = tv(await d0(e)),
+			children: ev("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: n0("or")
+			children: ev("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: n0("admins")
+			children: ev("admins")
 		}), a] }) : a
 	] });
 }
-function s0({ isMain: e, onTrouble: t }) {
-	let n = R(!1), r = async (e) => {
+function av({ isMain: e, onTrouble: t }) {
+	let n = L(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
 			await hs(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof q) || e.status === 0 ? U("signIn.silent") : rf(e.details)), n.value = !1;
+			t(!(e instanceof q) || e.status === 0 ? H("signIn.silent") : lf(e.details)), n.value = !1;
 		}
 	};
 	return Z("form", {
@@ -3765,7 +3959,7 @@ function s0({ isMain: e, onTrouble: t }) {
 		},
 		children: [
 			Z(od, {
-				label: U("signIn.name"),
+				label: H("signIn.name"),
 				id: "agent",
 				name: "agent",
 				autocomplete: "username",
@@ -3775,7 +3969,7 @@ function s0({ isMain: e, onTrouble: t }) {
 				autofocus: e
 			}),
 			Z(od, {
-				label: U("signIn.password"),
+				label: H("signIn.password"),
 				id: "password",
 				name: "password",
 				type: "password",
@@ -3786,18 +3980,18 @@ function s0({ isMain: e, onTrouble: t }) {
 				type: "submit",
 				primary: e,
 				disabled: n.value,
-				children: U("signIn.go")
+				children: H("signIn.go")
 			})
 		]
 	});
 }
 // src/staff/socket.ts
-var c0 = {
+var ov = {
 	before: 18e5,
 	retry: 6e4
-}, l0 = 2 ** 31 - 1, u0 = class {
+}, sv = 2 ** 31 - 1, cv = class {
 	constructor(e, t) {
-		K(this, "state", L("connecting")), K(this, "models", L(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new ho({
+		K(this, "state", I("connecting")), K(this, "models", I(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new ho({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
 			token: () => J.value?.token ?? e.token,
 			onFrame: (e) => this.receive(e),
@@ -3831,7 +4025,7 @@ var c0 = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new ag({
+		let a = new mg({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === J.value?.agent,
@@ -3908,7 +4102,7 @@ var c0 = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(l0, Math.max(0, t - Math.min(c0.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(sv, Math.max(0, t - Math.min(ov.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -3921,92 +4115,92 @@ var c0 = {
 				});
 			} catch (e) {
 				if (!(e instanceof q) || !e.retryable) return;
-				await ro(c0.retry);
+				await io(ov.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/describeCenter.ts
-function d0(e, t) {
+function lv(e, t) {
 	switch (e.type) {
-		case "identified": return tv(e, t);
+		case "identified": return _v(e, t);
 		case "consult_requested": {
-			let n = m0(e, t), r = U(`event.invited.${e.mode}`, {
+			let n = fv(e, t), r = H(`event.invited.${e.mode}`, {
 				from: n,
-				to: p0(e.target)
+				to: dv(e.target)
 			});
-			return e.note ? `${r}: ${z(e.note)}` : r;
+			return e.note ? `${r}: ${R(e.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return g0(e, t)?.mode === "consult" ? U("event.consultBegan", { name: X(e.agent) }) : null;
-		case "consult_ended": return rv(e, t);
+		case "consult_accepted": return mv(e, t)?.mode === "consult" ? H("event.consultBegan", { name: X(e.agent) }) : null;
+		case "consult_ended": return ty(e, t);
 		case "parked": {
-			let t = U(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: ca(e.due) });
+			let t = H(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: la(e.due) });
 			return e.workbin ? `${t} (${hc(e.workbin)})` : t;
 		}
-		case "unparked": return e.why === "pull" ? null : U(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "unparked": return e.why === "pull" ? null : H(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
 		case "tags_changed": {
 			let t = [...e.added.map((e) => `+${dc(e)}`), ...e.removed.map((e) => `−${dc(e)}`)];
-			return U(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+			return H(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
 		}
-		case "reply_deadline_missed": return U(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		default: return e.type, f0(e, t);
+		case "reply_deadline_missed": return H(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		default: return e.type, uv(e, t);
 	}
 }
-function f0(e, t) {
-	if (e.type === "assigned" && e.via) return U(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: X(e.agent) });
-	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && _0(e, t)) || e.type === "joined" && ev(e.party, t) || e.type === "left" && ev(t.party(e.party), t)) return null;
+function uv(e, t) {
+	if (e.type === "assigned" && e.via) return H(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: X(e.agent) });
+	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && hv(e, t)) || e.type === "joined" && gv(e.party, t) || e.type === "left" && gv(t.party(e.party), t)) return null;
 }
-var p0 = (e) => z("agent" in e ? X(e.agent) : ac(e.queue));
-function m0({ by: e, by_staff: t, by_integration: n }, r) {
-	return z(r.party(e)?.nick || (t ? X(t) : n) || U("role.system"));
+var dv = (e) => R("agent" in e ? X(e.agent) : ac(e.queue));
+function fv({ by: e, by_staff: t, by_integration: n }, r) {
+	return R(r.party(e)?.nick || (t ? X(t) : n) || H("role.system"));
 }
-function h0(e, t, n) {
+function pv(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
 }
-var g0 = ({ consult: e }, t) => h0(t, "consult_requested", ({ seq: t }) => t === e), _0 = ({ seq: e }, t) => h0(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, ev = (e, t) => e?.audience === "staff" && h0(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
-function tv(e, t) {
-	let n = h0(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : U("event.relinked") : U(e.verified ? "event.identifiedVerified" : "event.identified");
+var mv = ({ consult: e }, t) => pv(t, "consult_requested", ({ seq: t }) => t === e), hv = ({ seq: e }, t) => pv(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, gv = (e, t) => e?.audience === "staff" && pv(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
+function _v(e, t) {
+	let n = pv(t, "identified", ({ seq: t }) => t < e.seq);
+	return n ? n.contact_id === e.contact_id ? null : H("event.relinked") : H(e.verified ? "event.identifiedVerified" : "event.identified");
 }
-var nv = {
+var ey = {
 	declined: "event.invitationDeclined",
 	timed_out: "event.invitationTimedOut",
 	unavailable: "event.invitationUnavailable"
 };
-function rv(e, t) {
-	let n = g0(e, t);
+function ty(e, t) {
+	let n = mv(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
-	let r = h0(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? U("event.consultEnded", { name: X(r.agent) }) : null : U(nv[e.why] ?? "event.invitationCancelled", { name: p0(n.target) });
+	let r = pv(t, "consult_accepted", ({ consult: t }) => t === e.consult);
+	return r ? n.mode === "consult" ? H("event.consultEnded", { name: X(r.agent) }) : null : H(ey[e.why] ?? "event.invitationCancelled", { name: dv(n.target) });
 }
 // src/conversation/staff.ts
-var iv = (e, t) => {
+var ny = (e, t) => {
 	switch (e.type) {
-		case "queued": return U("event.queued", { queue: e.queue });
-		case "offered": return U("event.offered", { agent: e.agent });
-		case "assigned": return U("event.assigned", { agent: e.agent });
-		case "concluded": return U("event.concluded", { agent: e.agent });
-		case "transferred": return U("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return U("event.disposition", { code: e.code });
-		case "data": return U("event.data", { data: av(e.set) });
-		case "idle_alert": return U("event.idle");
-		case "stopped": return U("event.stopped");
-		default: return e.type, ug(e, t);
+		case "queued": return H("event.queued", { queue: e.queue });
+		case "offered": return H("event.offered", { agent: e.agent });
+		case "assigned": return H("event.assigned", { agent: e.agent });
+		case "concluded": return H("event.concluded", { agent: e.agent });
+		case "transferred": return H("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return H("event.disposition", { code: e.code });
+		case "data": return H("event.data", { data: ry(e.set) });
+		case "idle_alert": return H("event.idle");
+		case "stopped": return H("event.stopped");
+		default: return e.type, t_(e, t);
 	}
-}, av = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), ov = (e) => U("talk.original", { time: H(e) });
-function sv(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? z(r) : lg(n);
-	return e.type === "note" ? n || r ? U("event.noteFrom", { name: i }) : U("event.note") : typeof e.audience == "object" ? U("event.toOne", {
+}, ry = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${R(String(t))}`).join(", "), iy = (e) => H("talk.original", { time: V(e) });
+function ay(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? R(r) : e_(n);
+	return e.type === "note" ? n || r ? H("event.noteFrom", { name: i }) : H("event.note") : typeof e.audience == "object" ? H("event.toOne", {
 		name: i,
-		only: lg(t.party(e.audience.only))
-	}) : e.audience === "staff" ? U("event.toColleagues", { name: i }) : e.audience === "supervisors" ? U("event.toSupervisors", { name: i }) : null;
+		only: e_(t.party(e.audience.only))
+	}) : e.audience === "staff" ? H("event.toColleagues", { name: i }) : e.audience === "supervisors" ? H("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describe.ts
-var cv = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
-function lv(e, t) {
+var oy = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
+function sy(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
@@ -4022,7 +4216,7 @@ function lv(e, t) {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: uc(n.step, cv(t)) }
+				to: { step: uc(n.step, oy(t)) }
 			} : {
 				...e,
 				to: "agent" in n ? { agent: X(n.agent) } : { queue: ac(n.queue) }
@@ -4035,21 +4229,21 @@ function lv(e, t) {
 		default: return e;
 	}
 }
-var uv = ["offered", "assigned"], dv = (e, t) => {
-	let n = d0(e, t);
-	return n === void 0 ? uv.includes(e.type) ? null : iv(lv(e, t), t) : n;
+var cy = ["offered", "assigned"], ly = (e, t) => {
+	let n = lv(e, t);
+	return n === void 0 ? cy.includes(e.type) ? null : ny(sy(e, t), t) : n;
 };
-function fv({ by: e, by_staff: t, by_integration: n }, r) {
+function uy({ by: e, by_staff: t, by_integration: n }, r) {
 	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? X(t) : n);
-	return [a !== "flow" && o && z(o), U(`role.${a}`)].filter(Boolean).join(" · ");
+	return [a !== "flow" && o && R(o), H(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/record.ts
-async function pv(e, t = "") {
+async function dy(e, t = "") {
 	let { events: n } = await fs("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new ag({
+	}), r = new mg({
 		session: e,
 		store: new as("sessionStorage", "holdfast.past."),
 		isMe: (e) => e.agent === J.peek()?.agent,
@@ -4062,17 +4256,17 @@ async function pv(e, t = "") {
 	return r;
 }
 // src/staff/address.ts
-function mv() {
+function fy() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var hv = L(mv());
-addEventListener("popstate", () => hv.value = mv());
-function gv(e, { step: t = !1 } = {}) {
+var py = I(fy());
+addEventListener("popstate", () => py.value = fy());
+function my(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...hv.peek(),
+		...py.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), hv.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), py.value = Object.fromEntries(n);
 }
-export { iu as $, uo as $t, cm as A, L as An, Z as At, hd as B, pc as Bt, ph as C, ui as Cn, rd as Ct, ih as D, nn as Dn, _u as Dt, ch as E, an as En, pl as Et, af as F, j as Fn, ic as Ft, $ as G, ls as Gt, pd as H, hc as Ht, rf as I, x as In, ac as It, ll as J, ps as Jt, od as K, cs as Kt, tf as L, pe as Ln, sc as Lt, gf as M, ct as Mn, fc as Mt, pf as N, M as Nn, Y as Nt, im as O, _n as On, sl as Ot, uf as P, st as Pn, lc as Pt, ml as Q, q as Qt, _d as R, cc as Rt, og as S, ii as Sn, dl as St, oh as T, ri as Tn, mu as Tt, cd as U, mc as Ut, dd as V, dc as Vt, sd as W, fs as Wt, hu as X, ec as Xt, ed as Y, rc as Yt, uu as Z, as as Zt, t1 as _, H as _n, nu as _t, dv as a, ro as an, id as at, p_ as b, si as bn, ru as bt, p0 as c, U as cn, gu as ct, l1 as d, pa as dn, au as dt, K as en, eu as et, c1 as f, la as fn, cl as ft, __ as g, fa as gn, lu as gt, e1 as h, oa as hn, ad as ht, fv as i, G as in, nd as it, _f as j, N as jn, X as jt, om as k, ir as kn, el as kt, u0 as l, sa as ln, rl as lt, s1 as m, ca as mn, tu as mt, hv as n, no as nn, al as nt, ov as o, eo as on, gl as ot, i1 as p, ma as pn, fl as pt, cu as q, J as qt, pv as r, W as rn, fu as rt, sv as s, ga as sn, hl as st, gv as t, io as tn, pu as tt, i0 as u, da as un, ul as ut, g_ as v, V as vn, ol as vt, lh as w, R as wn, su as wt, dg as x, z as xn, td as xt, n1 as y, B as yn, ou as yt, ef as z, oc as zt };
+export { $, ls as $t, _m as A, ai as An, dl as At, lf as B, lt as Bn, fc as Bt, ig as C, sa as Cn, ad as Ct, ph as D, z as Dn, ou as Dt, _h as E, B as En, ol as Et, mf as F, rn as Fn, _u as Ft, ef as G, pe as Gn, sc as Gt, af as H, ct as Hn, lc as Ht, df as I, er as In, sl as It, ud as J, pc as Jt, md as K, cc as Kt, uf as L, ar as Ln, el as Lt, sp as M, L as Mn, su as Mt, ip as N, ii as Nn, mu as Nt, pm as O, ci as On, ru as Ot, tp as P, on as Pn, pl as Pt, sd as Q, fs as Qt, pf as R, I as Rn, Z as Rt, hg as S, la as Sn, tu as St, hh as T, V as Tn, nu as Tt, nf as U, A as Un, ic as Ut, sf as V, j as Vn, Y as Vt, rf as W, x as Wn, ac as Wt, dd as X, hc as Xt, ld as Y, dc as Yt, cd as Z, mc as Zt, u1 as _, ca as _n, rl as _t, ly as a, as as an, uu as at, i1 as b, ua as bn, cl as bt, dv as c, K as cn, eu as ct, e0 as d, U as dn, fu as dt, cs as en, od as et, _1 as f, W as fn, nd as ft, c1 as g, H as gn, gu as gt, l1 as h, _a as hn, hl as ht, uy as i, ec as in, hu as it, cp as j, di as jn, rd as jt, hm as k, R as kn, td as kt, cv as l, G as ln, pu as lt, g1 as m, to as mn, gl as mt, py as n, ps as nn, ll as nt, iy as o, q as on, ml as ot, p1 as p, io as pn, id as pt, gd as q, oc as qt, dy as r, rc as rn, ed as rt, ay as s, uo as sn, iu as st, my as t, J as tn, cu as tt, nv as u, ro as un, al as ut, s1 as v, fa as vn, ul as vt, eg as w, pa as wn, lu as wt, n_ as x, ha as xn, fl as xt, d1 as y, ma as yn, au as yt, ff as z, M as zn, X as zt };

@@ -1,31 +1,31 @@
-import { At as e, Cn as t, Fn as n, Ft as r, In as i, It as a, Ln as o, Nt as s, Wt as c, Zt as l, _ as u, d, g as f, in as p, jn as m, l as h, n as g, pn as _, qt as v, sn as y, u as b, wn as x } from "./shared.js";
-import { c as S, f as C, n as w, p as T, t as E } from "./board.js";
+import { Gn as e, Mn as t, Qt as n, Rt as r, Un as i, Ut as a, Vt as o, Wn as s, Wt as c, _ as l, an as u, d, fn as f, g as p, hn as m, jn as h, l as g, n as _, tn as v, u as y, xn as b, zn as x } from "./shared.js";
+import { c as S, m as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
-function j({ who: t }) {
-	let i = x(null), a = m(() => {
-		let e = new h(t, {
-			store: new l("sessionStorage", "holdfast.wall."),
+function j({ who: e }) {
+	let s = t(null), c = x(() => {
+		let t = new g(e, {
+			store: new u("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (i.value = e.board);
+				e.board && (s.value = e.board);
 			},
 			onConnect: () => {
-				r(), e.send({
+				a(), t.send({
 					op: "follow",
-					id: p(),
+					id: f(),
 					what: "board"
 				});
 			}
 		});
-		return e;
+		return t;
 	}, []);
-	n(() => {
-		a.start();
+	i(() => {
+		c.start();
 		let e = [
-			u(() => a.lastReceivedAt),
+			l(() => c.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await c("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await n("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -37,84 +37,84 @@ function j({ who: t }) {
 			}()
 		];
 		return () => {
-			a.stop();
+			c.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let o = g.value.unit ?? "", _ = s.value?.units.find((e) => e.unit === o)?.title || o;
-	return e("main", {
-		class: `wall ${f.value ? "" : "lost"}`,
+	let m = _.value.unit ?? "", h = o.value?.units.find((e) => e.unit === m)?.title || m;
+	return r("main", {
+		class: `wall ${p.value ? "" : "lost"}`,
 		children: [
-			e("h1", {
+			r("h1", {
 				class: "unseen",
-				children: T("wall.title")
+				children: C("wall.title")
 			}),
-			i.value ? e(M, { board: E(i.value, o) }) : e("p", {
+			s.value ? r(M, { board: E(s.value, m) }) : r("p", {
 				role: "status",
-				children: T("board.waits")
+				children: C("board.waits")
 			}),
-			e("footer", { children: [
-				e(d, {}),
-				e("span", { class: "grow" }),
-				e("span", { children: _ || T("wall.everything") })
+			r("footer", { children: [
+				r(d, {}),
+				r("span", { class: "grow" }),
+				r("span", { children: h || C("wall.everything") })
 			] })
 		]
 	});
 }
-function M({ board: t }) {
-	return e(i, { children: [e(w, {
-		board: t,
+function M({ board: e }) {
+	return r(s, { children: [r(w, {
+		board: e,
 		trend: {}
-	}), e("section", {
+	}), r("section", {
 		class: "card",
-		children: e("table", { children: [e("thead", { children: e("tr", { children: [
-			e("th", {
+		children: r("table", { children: [r("thead", { children: r("tr", { children: [
+			r("th", {
 				scope: "col",
-				children: T("queues.name")
+				children: C("queues.name")
 			}),
-			e("th", {
+			r("th", {
 				scope: "col",
 				class: "n",
-				children: T("queues.line")
+				children: C("queues.line")
 			}),
-			e("th", {
+			r("th", {
 				scope: "col",
 				class: "n",
-				children: T("queues.longest")
+				children: C("queues.longest")
 			}),
-			e("th", {
+			r("th", {
 				scope: "col",
 				class: "n",
-				children: T("queues.room")
+				children: C("queues.room")
 			})
-		] }) }), e("tbody", { children: C(t.queues).slice(0, A).map((t) => e(N, { row: t }, t.queue)) })] })
+		] }) }), r("tbody", { children: T(e.queues).slice(0, A).map((e) => r(N, { row: e }, e.queue)) })] })
 	})] });
 }
-function N({ row: { queue: t, waiting: n, longest_since: r, ready: i } }) {
-	let o = S(r);
-	return e("tr", {
-		class: o.heat,
+function N({ row: { queue: e, waiting: t, longest_since: n, ready: i } }) {
+	let a = S(n);
+	return r("tr", {
+		class: a.heat,
 		children: [
-			e("th", {
+			r("th", {
 				scope: "row",
-				children: [e("span", {
-					class: `tide ${o.heat}`,
-					style: { "--t": o.part }
-				}), e("span", {
+				children: [r("span", {
+					class: `tide ${a.heat}`,
+					style: { "--t": a.part }
+				}), r("span", {
 					dir: "auto",
-					children: a(t)
+					children: c(e)
 				})]
 			}),
-			e("td", {
+			r("td", {
 				class: "n",
-				children: n
+				children: t
 			}),
-			e("td", {
+			r("td", {
 				class: "n time",
-				children: r ? _(o.seconds) : "–"
+				children: n ? b(a.seconds) : "–"
 			}),
-			e("td", {
-				class: `n ${n > 0 && i === 0 ? "bad" : ""}`,
+			r("td", {
+				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
 				children: i
 			})
 		]
@@ -122,7 +122,7 @@ function N({ row: { queue: t, waiting: n, longest_since: r, ready: i } }) {
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await t(navigator.languages, y), P && o(e(function() {
-	let t = v.value;
-	return t ? e(j, { who: t }, t.agent) : e(b, {});
+await h(navigator.languages, m), P && e(r(function() {
+	let e = v.value;
+	return e ? r(j, { who: e }, e.agent) : r(y, {});
 }, {}), P);

@@ -1,101 +1,220 @@
-import { An as e, At as t, Cn as n, Fn as r, Ft as i, G as a, I as o, In as s, It as c, Jt as l, K as u, Kt as d, L as f, Ln as ee, N as te, Nn as p, Nt as m, On as h, P as g, Qt as ne, S as re, Tn as _, U as v, V as ie, Zt as ae, a as y, b, en as x, f as S, i as C, in as w, jn as oe, jt as T, kn as E, l as se, lt as ce, m as D, n as O, o as le, ot as ue, p as de, pn as k, pt as et, qt as tt, s as nt, sn as rt, st as it, t as A, tt as j, u as M, v as N, vn as P, vt as F, wn as I, x as L, xn as R, y as at, yt as ot, z as st, zt as z } from "./shared.js";
-import { a as ct, c as B, d as lt, f as ut, i as dt, l as en, n as tn, o as V, p as H, r as nn, s as rn, t as an, u as on } from "./board.js";
+import { $ as e, B as t, Dt as n, En as r, Et as i, Gn as a, H as o, Ht as s, In as c, Jt as l, K as u, L as d, Ln as f, Mn as p, N as m, Nn as h, P as g, Qt as _, Rn as v, Rt as y, S as ee, Un as te, Ut as b, Vn as x, Vt as S, W as ne, Wn as C, Wt as w, Y as re, Z as T, _n as ie, _t as ae, a as oe, an as se, b as ce, cn as E, en as le, et as ue, f as de, fn as D, hn as et, ht as tt, i as nt, jn as rt, kn as O, l as it, lt as k, m as A, mt as at, n as j, nn as M, o as ot, on as st, p as ct, qt as N, s as lt, t as P, tn as ut, u as dt, v as F, x as en, xn as I, xt as L, y as tn, z as nn, zn as rn, zt as R } from "./shared.js";
+import { a as an, c as z, d as on, f as B, i as sn, l as cn, m as V, n as ln, o as H, p as un, r as dn, s as er, t as tr, u as nr } from "./board.js";
+// src/watch/board/Routing.tsx
+var rr = 3e3;
+function ir({ session: e, name: t, onClose: n }) {
+	let { data: r, problem: i } = nn(() => _("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(F.value / rr)), { value: a } = r, o = i.value ? d(i.value) : "";
+	return y(re, {
+		title: V("routing.title", { name: O(t) }),
+		error: o,
+		onClose: n,
+		children: [
+			!a && !o && y("p", {
+				class: "soft",
+				children: V("board.waits")
+			}),
+			a?.waiting && y(ar, { wait: a.waiting }),
+			a && a.decisions.length > 0 && y("section", {
+				class: "routing",
+				children: [y("h3", { children: V("routing.whyAgent") }), a.decisions.toReversed().map((e) => y(or, { decision: e }, e.seq))]
+			}),
+			a && !a.waiting && a.decisions.length === 0 && y("p", { children: V("routing.none") })
+		]
+	});
+}
+var U = ({ queue: e, skills: t }) => {
+	let n = l(t);
+	return O(n ? `${w(e)} (${n})` : w(e));
+};
+function ar({ wait: e }) {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return y("section", {
+		class: "routing",
+		children: [
+			y("h3", { children: V("routing.whyWaiting") }),
+			y("p", { children: [
+				V("routing.position", {
+					position: t,
+					queue: O(w(n))
+				}),
+				" ",
+				r !== null && V("routing.estimate", { time: I(r) })
+			] }),
+			i?.agent && y("p", { children: V("routing.prefers", {
+				name: O(R(i.agent)),
+				time: I(i.remaining_s)
+			}) }),
+			y("p", { children: [
+				V("routing.targets", { targets: s.map(U).join(", ") }),
+				" ",
+				a && V("routing.next", {
+					target: U(a.tier),
+					time: I(a.in_s)
+				})
+			] }),
+			y("p", { children: y("b", { children: o ? V("routing.eligible", {
+				eligible: e.eligible,
+				signedIn: o
+			}) : V("routing.nobody") }) }),
+			e.excluded.map(({ cause: e, agents: t }) => y("p", {
+				class: "row",
+				children: [
+					y("span", {
+						class: "grow",
+						children: V(`cause.${e}`)
+					}),
+					y("span", {
+						class: "full",
+						style: { "--t": t / o }
+					}),
+					t
+				]
+			}, e))
+		]
+	});
+}
+function or({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = l(a?.levels), u = a?.tier ? [
+		V("routing.chosen", {
+			count: a.eligible,
+			idle: I(a.idle_s)
+		}),
+		c && V("routing.skills", { skills: c }),
+		V("routing.tier", {
+			tier: a.tier,
+			queue: O(w(r)),
+			ahead: a.ahead
+		}),
+		o && V("routing.runnerUp", { name: O(R(o)) })
+	] : [V(a ? "routing.preferred" : "routing.unknown")];
+	return y("div", {
+		class: "decision",
+		children: [
+			y("p", {
+				class: "row",
+				children: [y("b", {
+					class: "grow cut",
+					dir: "auto",
+					children: R(n ?? "")
+				}), y("span", {
+					class: "soft",
+					children: [
+						V(`outcome.${i}`),
+						", ",
+						ie(Date.parse(t))
+					]
+				})]
+			}),
+			y("p", { children: u.filter(Boolean).join(" ") }),
+			s.map((e) => y("p", {
+				class: "soft",
+				children: V("routing.skipped", {
+					name: O(R(e.agent ?? "")),
+					cause: V(`cause.${e.cause}`)
+				})
+			}, e.agent))
+		]
+	});
+}
 // src/watch/Asks.tsx
-function sn({ supervisor: e }) {
-	let n = e.dialog.value;
-	return n ? n.what === "hand" ? t(ln, {
-		asks: n,
+function sr({ supervisor: e }) {
+	let t = e.dialog.value;
+	return t ? t.what === "routing" ? y(ir, {
+		...t,
+		onClose: () => e.dialog.value = null
+	}) : t.what === "hand" ? y(lr, {
+		asks: t,
 		supervisor: e
-	}, n.session) : t(un, {
-		asks: n,
+	}, t.session) : y(ur, {
+		asks: t,
 		supervisor: e
 	}) : null;
 }
-function cn() {
-	let e = m.value?.queues ?? [], t = m.value?.agents ?? [];
+function cr() {
+	let e = S.value?.queues ?? [], t = S.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: c(e),
-		group: H("hand.queue")
+		label: w(e),
+		group: V("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(c).join(", "),
-		group: H("hand.colleague")
+		hint: n.map(w).join(", "),
+		group: V("hand.colleague")
 	}))];
 }
-function ln({ asks: { session: e, name: n }, supervisor: r }) {
-	let i = I(""), o = I(""), s = cn(), c = () => r.dialog.value = null, l = (t) => {
-		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), a = st(s, i);
-		if (!a) {
-			o.value = H("hand.unknown", { name: R(i) });
+function lr({ asks: { session: t, name: n }, supervisor: r }) {
+	let i = p(""), a = p(""), s = cr(), c = () => r.dialog.value = null, l = (e) => {
+		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), o = ne(s, i);
+		if (!o) {
+			a.value = V("hand.unknown", { name: O(i) });
 			return;
 		}
-		let [l = "", u = ""] = a.value.split(/ (.*)/s);
-		c(), r.transfer(e, l === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
-	}, d = H("hand.title", { name: R(n) });
-	return t(v, {
-		label: d,
+		let [l = "", u = ""] = o.value.split(/ (.*)/s);
+		c(), r.transfer(t, l === "agent" ? { agent: u } : { queue: u }, o.label, String(n.get("word") ?? "").trim());
+	}, u = V("hand.title", { name: O(n) });
+	return y(T, {
+		label: u,
 		class: "ask",
 		onClose: c,
-		children: t("form", {
+		children: y("form", {
 			onSubmit: (e) => {
 				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				t("h2", { children: d }),
-				t(f, {
+				y("h2", { children: u }),
+				y(o, {
 					name: "target",
-					label: H("hand.to"),
+					label: V("hand.to"),
 					choices: s,
 					text: i.value,
 					onText: (e) => {
-						i.value = e, o.value = "";
+						i.value = e, a.value = "";
 					},
-					trouble: o.value
+					trouble: a.value
 				}),
-				t(u, {
-					label: H("hand.note"),
+				y(ue, {
+					label: V("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				t("div", {
+				y("div", {
 					class: "row",
-					children: [t(a, {
+					children: [y(e, {
 						type: "submit",
 						primary: !0,
-						children: H("hand.go")
-					}), t(a, {
+						children: V("hand.go")
+					}), y(e, {
 						onClick: c,
-						children: H("dialog.cancel")
+						children: V("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function un({ asks: { session: e, name: n }, supervisor: r }) {
-	let i = () => r.dialog.value = null, o = H("close.title", { name: R(n) });
-	return t(v, {
-		label: o,
+function ur({ asks: { session: t, name: n }, supervisor: r }) {
+	let i = () => r.dialog.value = null, a = V("close.title", { name: O(n) });
+	return y(T, {
+		label: a,
 		class: "ask",
 		onClose: i,
-		children: t("form", {
-			onSubmit: (t) => {
-				t.preventDefault(), i(), r.close(e);
+		children: y("form", {
+			onSubmit: (e) => {
+				e.preventDefault(), i(), r.close(t);
 			},
 			children: [
-				t("h2", { children: o }),
-				t("p", { children: H("close.what") }),
-				t("div", {
+				y("h2", { children: a }),
+				y("p", { children: V("close.what") }),
+				y("div", {
 					class: "row",
-					children: [t(a, {
+					children: [y(e, {
 						type: "submit",
 						primary: !0,
-						children: H("act.close")
-					}), t(a, {
+						children: V("act.close")
+					}), y(e, {
 						onClick: i,
-						children: H("dialog.cancel")
+						children: V("dialog.cancel")
 					})]
 				})
 			]
@@ -103,85 +222,119 @@ function un({ asks: { session: e, name: n }, supervisor: r }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function U({ agents: e, supervisor: n }) {
-	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...on(e)].filter(([, e]) => e.length > 0);
-	return t("section", {
+function W({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...nr(e)].filter(([, e]) => e.length > 0);
+	return y("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			t("h2", {
+			y("h2", {
 				id: "agents",
 				children: [
-					H("agents.title"),
+					V("agents.title"),
 					" ",
-					t("span", { children: H("agents.signedIn", { count: r }) })
+					y("span", { children: V("agents.signedIn", { count: n }) })
 				]
 			}),
-			i.length === 0 && t("p", {
+			r.length === 0 && y("p", {
 				class: "none",
-				children: H("agents.none")
+				children: V("agents.none")
 			}),
-			i.map(([e, r]) => t("div", {
+			r.map(([e, n]) => y("div", {
 				class: "group",
-				children: [t("h3", { children: [
-					H(`agents.${e}`),
+				children: [y("h3", { children: [
+					V(`agents.${e}`),
 					" ",
-					t("span", { children: r.length })
-				] }), t("ul", {
+					y("span", { children: n.length })
+				] }), y("ul", {
 					class: e === "look" ? "one" : "",
-					children: r.map((r) => t(dn, {
-						row: r,
+					children: n.map((n) => y(dr, {
+						row: n,
 						group: e,
-						supervisor: n
-					}, r.agent))
+						supervisor: t
+					}, n.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function dn({ row: e, group: n, supervisor: r }) {
-	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: l } = e, u = r.followed.value.includes(i), d = R(a);
-	return t("li", { children: [
-		t("button", {
+function dr({ row: t, group: n, supervisor: r }) {
+	let { agent: i, nick: a, busy: o, capacity: c, reason: d, since: f } = t, p = r.followed.value.includes(i), m = O(a), h = on(t), g = t.state === "ready" ? "not_ready" : "ready", _ = l(t.skills);
+	return y("li", { children: [
+		y("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": u,
-			title: H(u ? "agents.unfollow" : "agents.follow", { name: d }),
-			onClick: () => u ? r.unfollow(i) : r.follow(i),
-			children: [t("span", {
+			"aria-pressed": p,
+			title: V(p ? "agents.unfollow" : "agents.follow", { name: m }),
+			onClick: () => p ? r.unfollow(i) : r.follow(i),
+			children: [y("span", {
 				class: "cut",
 				dir: "auto",
 				children: a
-			}), t(ue, { size: "small" })]
+			}), y(at, { size: "small" })]
 		}),
-		n === "look" && t("span", {
+		n === "look" && y("span", {
 			class: "soft cut grow",
-			children: H("agents.lost", { count: o })
+			children: V("agents.lost", { count: o })
 		}),
-		n === "away" && t("span", {
+		n === "away" && y("span", {
 			class: "soft cut grow",
-			children: c
+			children: d === "no_answer" ? V("agents.noAnswer") : d
 		}),
-		n === "away" && o === 0 ? t("span", {
+		n === "away" && h === 0 ? y("span", {
 			class: "end soft",
-			children: l ? k(at(l)) : ""
-		}) : t("button", {
+			children: f ? I(tn(f)) : ""
+		}) : y("button", {
 			type: "button",
 			class: "load end",
-			title: H("agents.listOf", { name: d }),
-			onClick: () => A({ agent: i }),
-			children: [t("span", {
+			title: V("agents.listOf", { name: m }),
+			onClick: () => P({ agent: i }),
+			children: [y("span", {
 				class: "full",
-				style: { "--t": s ? Math.min(1, o / s) : 1 }
-			}), H("agents.load", {
-				busy: o,
-				capacity: s
+				style: { "--t": c ? Math.min(1, h / c) : 1 }
+			}), V("agents.load", {
+				busy: h,
+				capacity: c
+			})]
+		}),
+		n !== "look" && s() && y(u, {
+			label: V("agents.actions", { name: m }),
+			icon: L,
+			children: [_ && y("p", {
+				class: "soft",
+				children: V("routing.skills", { skills: _ })
+			}), y(e, {
+				bare: !0,
+				onClick: () => void r.setAgentState(i, m, g),
+				children: V(`agents.${g}`)
 			})]
 		})
 	] });
 }
+// src/watch/board/Overdue.tsx
+function ei({ board: t }) {
+	let n = B(t).filter(({ overdue: e }) => e).length;
+	return y("div", {
+		role: "alert",
+		class: n ? "news bad" : "news",
+		children: [n > 0 && y("span", {
+			class: "grow",
+			children: V("overdue.count", { count: n })
+		}), n > 0 && j.value.state !== "overdue" && y(e, {
+			small: !0,
+			onClick: () => P({
+				state: "overdue",
+				queue: "",
+				service: "",
+				agent: "",
+				text: ""
+			}),
+			children: V("overdue.show")
+		})]
+	});
+}
 // src/watch/board/still.ts
-function er(e, t, n) {
+function ti(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -194,10 +347,10 @@ function er(e, t, n) {
 		gone: !1
 	}))];
 }
-function W(e, t, n = "") {
-	let r = I(!1), i = p(e), a = p(n), o = a.current === n;
+function G(e, t, n = "") {
+	let r = p(!1), i = x(e), a = x(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? er(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -219,547 +372,579 @@ function W(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var G = 50, tr = [
+var K = 50, ni = [
 	"",
 	"late",
+	"overdue",
 	"waiting",
 	"open",
 	"after"
 ];
-function nr({ supervisor: e, board: n }) {
-	let r = I(G), i = O.value, o = en(lt(n), i, {
-		late: N.value - V.value * 1e3,
-		unitOf: (e) => m.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: T
-	}), { list: s, hands: c } = W(o, ({ session: e }) => e, JSON.stringify(i)), l = [
+function ri({ supervisor: t, board: n }) {
+	let r = p(K), i = j.value, a = cn(B(n), i, {
+		late: F.value - H.value * 1e3,
+		unitOf: (e) => S.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: R
+	}), { list: o, hands: s } = G(a, ({ session: e }) => e, JSON.stringify(i)), c = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => i[e]), u = n.more.waiting + n.more.open;
-	return t("section", {
+	].some((e) => i[e]), l = n.more.waiting + n.more.open;
+	return y("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			t("h2", {
+			y("h2", {
 				id: "people",
 				children: [
-					H("people.title"),
+					V("people.title"),
 					" ",
-					t("span", { children: [
-						H("people.count", { count: o.length }),
+					y("span", { children: [
+						V("people.count", { count: a.length }),
 						" ",
-						u > 0 && H("people.more", { count: u })
+						l > 0 && V("people.more", { count: l })
 					] })
 				]
 			}),
-			t(rr, { board: n }),
-			s.length === 0 ? t("p", {
+			y(ii, { board: n }),
+			o.length === 0 ? y("p", {
 				class: "none",
 				children: [
-					H(l ? "people.noneFound" : "people.none"),
+					V(c ? "people.noneFound" : "people.none"),
 					" ",
-					l && t(a, {
+					c && y(e, {
 						small: !0,
-						onClick: () => A({
+						onClick: () => P({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: H("people.clear")
+						children: V("people.clear")
 					})
 				]
-			}) : t("table", {
+			}) : y("table", {
 				class: "waits",
-				...c,
-				children: [t("thead", { children: t("tr", { children: [
+				...s,
+				children: [y("thead", { children: y("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => t("th", {
+				].map((e) => y("th", {
 					scope: "col",
 					class: e,
-					children: t("span", {
+					children: y("span", {
 						class: "unseen",
-						children: H(`people.${e}`)
+						children: V(`people.${e}`)
 					})
-				}, e)) }) }), t("tbody", { children: s.slice(0, r.value).map(({ row: n, gone: r }) => t(ar, {
-					row: n,
-					gone: r,
-					supervisor: e
-				}, n.session)) })]
+				}, e)) }) }), y("tbody", { children: o.slice(0, r.value).map(({ row: e, gone: n }) => y(oi, {
+					row: e,
+					gone: n,
+					supervisor: t
+				}, e.session)) })]
 			}),
-			s.length > r.value && t(a, {
+			o.length > r.value && y(e, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => r.value += G,
-				children: H("people.rest", { count: Math.min(G, s.length - r.value) })
+				onClick: () => r.value += K,
+				children: V("people.rest", { count: Math.min(K, o.length - r.value) })
 			})
 		]
 	});
 }
-function rr({ board: e }) {
-	let n = (e) => e === "late" ? H("people.late", { time: k(V.value) }) : H(e ? `people.${e}` : "people.all"), r = m.value?.services ?? [];
-	return t("div", {
+function ii({ board: e }) {
+	let t = (e) => e === "late" ? V("people.late", { time: I(H.value) }) : V(e ? `people.${e}` : "people.all"), n = S.value?.services ?? [];
+	return y("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": H("people.title"),
+		"aria-label": V("people.title"),
 		children: [
-			t("label", {
+			y("label", {
 				class: "find",
-				children: [t(F, {}), t("input", {
+				children: [y(i, {}), y("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: H("people.find"),
-					"aria-label": H("people.find"),
-					value: O.value.text ?? "",
-					onInput: ({ currentTarget: e }) => A({ text: e.value })
+					placeholder: V("people.find"),
+					"aria-label": V("people.find"),
+					value: j.value.text ?? "",
+					onInput: ({ currentTarget: e }) => P({ text: e.value })
 				})]
 			}),
-			t(K, {
+			y(q, {
 				name: "state",
-				label: H("people.state"),
-				all: tr.map((e) => [e, n(e)])
+				label: V("people.state"),
+				all: ni.map((e) => [e, t(e)])
 			}),
-			t(K, {
+			y(q, {
 				name: "queue",
-				label: H("people.queue"),
-				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, c(e)])]
+				label: V("people.queue"),
+				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, w(e)])]
 			}),
-			r.length > 1 && t(K, {
+			n.length > 1 && y(q, {
 				name: "service",
-				label: H("people.service"),
-				all: [["", H("people.anyService")], ...r.map(({ service: e }) => [e, z(e)])]
+				label: V("people.service"),
+				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, N(e)])]
 			}),
-			t(K, {
+			y(q, {
 				name: "agent",
-				label: H("people.agent"),
-				all: [["", H("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: V("people.agent"),
+				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function K({ name: e, label: n, all: r }) {
-	let i = O.value[e] ?? "";
-	return t("select", {
-		class: `pick ${i ? "on" : ""}`,
-		"aria-label": n,
-		title: n,
-		value: i,
-		onChange: ({ currentTarget: t }) => A({ [e]: t.value }),
-		children: r.map(([e, n]) => t("option", {
+function q({ name: e, label: t, all: n }) {
+	let r = j.value[e] ?? "";
+	return y("select", {
+		class: `pick ${r ? "on" : ""}`,
+		"aria-label": t,
+		title: t,
+		value: r,
+		onChange: ({ currentTarget: t }) => P({ [e]: t.value }),
+		children: n.map(([e, t]) => y("option", {
 			value: e,
-			children: n
+			children: t
 		}, e))
 	});
 }
-function ir({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? H("people.inLine", { queue: R(c(t ?? "")) }) : n ? H(e === "after" ? "people.finishing" : "people.with", { agent: R(T(n)) }) : H("people.alone");
+function ai({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? V("people.inLine", { queue: O(w(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: O(R(n)) }) : V("people.alone");
 }
-function ar({ row: e, gone: n, supervisor: r }) {
-	let { session: i, nick: a, service: o, state: s, since: c } = e, l = a || H("people.customer"), u = s === "waiting" ? B(c) : null, d = u?.seconds ?? (N.value - Date.parse(c)) / 1e3;
-	return t("tr", {
-		class: n ? "gone" : "",
+function oi({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: a, state: o, since: s } = e, c = i || V("people.customer"), l = o === "waiting" ? z(s) : null, u = l?.seconds ?? (F.value - Date.parse(s)) / 1e3;
+	return y("tr", {
+		class: t ? "gone" : "",
 		children: [
-			t("th", {
+			y("th", {
 				scope: "row",
-				children: t("button", {
+				children: y("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("act.lookAt", { name: R(l) }),
-					disabled: n,
-					onClick: () => r.monitor(i),
-					children: l
+					title: V("act.lookAt", { name: O(c) }),
+					disabled: t,
+					onClick: () => n.monitor(r),
+					children: c
 				})
 			}),
-			t("td", {
+			y("td", {
 				class: "middle",
-				children: [t("span", {
+				children: [y("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: z(o)
-				}), !n && t(or, {
+					children: N(a)
+				}), !t && y(si, {
 					row: e,
-					name: l,
-					supervisor: r
+					name: c,
+					supervisor: n
 				})]
 			}),
-			t("td", {
+			y("td", {
 				class: "cut",
-				children: n ? H("people.gone") : ir(e)
+				children: [e.overdue && !t && y("span", {
+					class: "overdue",
+					children: [V("people.overdue"), " · "]
+				}), t ? V("people.gone") : ai(e)]
 			}),
-			t("td", {
-				class: `n time ${u?.heat ?? ""}`,
-				children: n ? "–" : k(d)
+			y("td", {
+				class: `n time ${l?.heat ?? ""}`,
+				children: t ? "–" : I(u)
 			})
 		]
 	});
 }
-function or({ row: { session: e, state: n, agent: r }, name: i, supervisor: o }) {
-	let { take: s } = o, c = s.wanted.value.has(e);
-	return t("span", {
+function si({ row: { session: t, state: n, agent: r }, name: i, supervisor: a }) {
+	let { take: o } = a, s = o.wanted.value.has(t);
+	return y("span", {
 		class: "acts",
 		children: [
-			t(a, {
+			y(e, {
 				small: !0,
-				onClick: () => o.monitor(e),
-				children: H("act.look")
+				onClick: () => a.monitor(t),
+				children: V("act.look")
 			}),
-			n !== "after" && t(a, {
+			y(e, {
 				small: !0,
-				onClick: () => o.dialog.value = {
-					what: "hand",
-					session: e,
+				title: V("act.routingLong"),
+				onClick: () => a.dialog.value = {
+					what: "routing",
+					session: t,
 					name: i
 				},
-				children: H("act.hand")
+				children: V("act.routing")
 			}),
-			n !== "after" && r !== o.me && (c || s.isPossible) && t(a, {
+			n !== "after" && y(e, {
 				small: !0,
-				disabled: c,
-				onClick: () => void s.go(e),
-				children: H(c ? "act.taking" : "act.take")
+				onClick: () => a.dialog.value = {
+					what: "hand",
+					session: t,
+					name: i
+				},
+				children: V("act.hand")
+			}),
+			n !== "after" && r !== a.me && (s || o.isPossible) && y(e, {
+				small: !0,
+				disabled: s,
+				onClick: () => void o.go(t, r),
+				children: V(s ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function sr({ queues: e, trend: n }) {
-	let { list: r, hands: i } = W(ut(e), ({ queue: e }) => e);
-	return t("section", {
+function ci({ queues: e, trend: t }) {
+	let { list: n, hands: r } = G(un(e), ({ queue: e }) => e);
+	return y("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [t("h2", {
+		children: [y("h2", {
 			id: "queues",
 			children: [
-				H("queues.title"),
+				V("queues.title"),
 				" ",
-				t("span", { children: H("queues.order") })
+				y("span", { children: V("queues.order") })
 			]
-		}), e.length === 0 ? t("p", {
+		}), e.length === 0 ? y("p", {
 			class: "none",
-			children: H("queues.none")
-		}) : t("table", {
+			children: V("queues.none")
+		}) : y("table", {
 			class: "queues",
-			...i,
-			children: [t("thead", { children: t("tr", { children: [
-				t("th", {
+			...r,
+			children: [y("thead", { children: y("tr", { children: [
+				y("th", {
 					scope: "col",
-					children: t("span", {
+					children: y("span", {
 						class: "unseen",
-						children: H("queues.name")
+						children: V("queues.name")
 					})
 				}),
-				t("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.line")
+					children: V("queues.line")
 				}),
-				t("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.longest")
+					children: V("queues.longest")
 				}),
-				t("th", {
+				y("th", {
+					scope: "col",
+					class: "n estimate",
+					children: V("queues.estimate")
+				}),
+				y("th", {
 					scope: "col",
 					class: "hour",
-					children: H("queues.hour")
+					children: V("queues.hour")
 				}),
-				t("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.room")
+					children: V("queues.room")
 				}),
-				t("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.staffed")
+					children: V("queues.staffed")
 				})
-			] }) }), t("tbody", { children: r.map(({ row: e }) => t(cr, {
+			] }) }), y("tbody", { children: n.map(({ row: e }) => y(li, {
 				row: e,
-				trend: n
+				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function cr({ row: e, trend: n }) {
-	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, l = B(a), u = c(r), d = O.value.queue === r;
-	return t("tr", {
-		class: l.heat,
+function li({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = z(i), c = w(n), l = j.value.queue === n;
+	return y("tr", {
+		class: s.heat,
 		children: [
-			t("th", {
+			y("th", {
 				scope: "row",
-				children: [t("span", {
-					class: `tide ${l.heat}`,
-					style: { "--t": l.part }
-				}), t("button", {
+				children: [y("span", {
+					class: `tide ${s.heat}`,
+					style: { "--t": s.part }
+				}), y("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("queues.show", { queue: u }),
-					"aria-pressed": d,
-					onClick: () => A({ queue: d ? "" : r }),
-					children: u
+					title: V("queues.show", { queue: c }),
+					"aria-pressed": l,
+					onClick: () => P({ queue: l ? "" : n }),
+					children: c
 				})]
 			}),
-			t("td", {
+			y("td", {
 				class: "n",
-				children: i
+				children: r
 			}),
-			t("td", {
+			y("td", {
 				class: "n time",
-				children: a ? k(l.seconds) : "–"
+				children: i ? I(s.seconds) : "–"
 			}),
-			t("td", {
+			y("td", {
+				class: "n estimate",
+				children: r > 0 && typeof e.wait_s == "number" ? I(e.wait_s) : "–"
+			}),
+			y("td", {
 				class: "hour",
-				children: t(ur, { counts: dt(n, r, N.value) })
+				children: y(di, { counts: sn(t, n, F.value) })
 			}),
-			t("td", {
-				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
-				children: o
+			y("td", {
+				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
+				children: a
 			}),
-			t("td", {
+			y("td", {
 				class: "n",
-				children: s
+				children: o
 			})
 		]
 	});
 }
-var q = 110, lr = 20;
-function ur({ counts: e }) {
-	let n = Math.max(0, ...e.map((e) => e ?? 0)), r = q / (e.length - 1), i = (e, t) => `${(t * r).toFixed(1)} ${(18 - e / Math.max(4, n) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
-	return t("svg", {
+var J = 110, ui = 20;
+function di({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = J / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return y("svg", {
 		class: "spark",
-		viewBox: `0 0 ${q} ${lr}`,
+		viewBox: `0 0 ${J} ${ui}`,
 		role: "img",
-		"aria-label": H("queues.hourIs", { most: n }),
-		children: t("path", { d: a })
+		"aria-label": V("queues.hourIs", { most: t }),
+		children: y("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function dr({ chat: e, socket: n, name: r }) {
-	let i = e.summary.value.mode === "open", o = I("all"), s = i ? o.value : "staff", c = R(r);
-	return t(g, {
-		class: s === "staff" ? "whispers" : "",
-		draft: e.draft(s),
-		label: s === "staff" ? H("write.coach", { name: c }) : P("write.label"),
-		hint: s === "staff" ? H("write.coach", { name: c }) : P("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: s }),
-		onTyping: (t) => {
-			s === "all" && n.send({
+function ea({ chat: t, socket: i, name: a }) {
+	let o = t.summary.value.mode === "open", s = p("all"), c = o ? s.value : "staff", l = O(a);
+	return y(g, {
+		class: c === "staff" ? "whispers" : "",
+		draft: t.draft(c),
+		label: c === "staff" ? V("write.coach", { name: l }) : r("write.label"),
+		hint: c === "staff" ? V("write.coach", { name: l }) : r("write.hint"),
+		onSend: (e) => t.model.send(e, { audience: c }),
+		onTyping: (e) => {
+			c === "all" && i.send({
 				op: "typing",
-				session: e.session,
-				on: t
+				session: t.session,
+				on: e
 			});
 		},
-		before: i && t("fieldset", {
+		before: o && y("fieldset", {
 			class: "switch",
-			children: [t("legend", {
+			children: [y("legend", {
 				class: "unseen",
-				children: H("write.to")
-			}), ["all", "staff"].map((n) => t("label", { children: [
-				t("input", {
+				children: V("write.to")
+			}), ["all", "staff"].map((e) => y("label", { children: [
+				y("input", {
 					type: "radio",
-					name: `to-${e.session}`,
-					checked: s === n,
-					onChange: () => o.value = n
+					name: `to-${t.session}`,
+					checked: c === e,
+					onChange: () => s.value = e
 				}),
-				n === "staff" && t(it, { size: "small" }),
-				t("span", {
+				e === "staff" && y(tt, { size: "small" }),
+				y("span", {
 					class: "cut",
-					children: n === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: c })
+					children: e === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: l })
 				})
-			] }, n))]
+			] }, e))]
 		}),
-		after: t(a, {
+		after: y(e, {
 			type: "submit",
 			primary: !0,
-			iconLabel: P("write.send"),
-			icon: ot,
+			iconLabel: r("write.send"),
+			icon: n,
 			class: "send"
 		})
-	}, s);
+	}, c);
 }
 // src/watch/monitored/ChatCard.tsx
-var ei = [
+var ta = [
 	"unseen",
 	"coach",
 	"open"
-], ti = {
+], na = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ni({ chat: e, supervisor: n }) {
-	let { model: r } = e, i = e.summary.value, s = i.nick || H("people.customer"), l = B(i.waitingSince), u = r.events.value.length === 0, d = i.queue ? c(i.queue) : i.service && z(i.service), f = i.agent === n.me;
-	return t("article", {
+function ra({ chat: n, supervisor: r }) {
+	let { model: i } = n, a = n.summary.value, o = a.nick || V("people.customer"), s = z(a.waitingSince), c = i.events.value.length === 0, l = a.queue ? w(a.queue) : a.service && N(a.service), u = a.agent === r.me;
+	return y("article", {
 		class: "seat",
-		"aria-label": H("seat.title", { name: R(s) }),
+		"aria-label": V("seat.title", { name: O(o) }),
 		children: [
-			t("header", {
-				class: `tide ${l.heat}`,
-				style: { "--t": l.part },
+			y("header", {
+				class: `tide ${s.heat}`,
+				style: { "--t": s.part },
 				children: [
-					t("h3", {
+					y("h3", {
 						class: "cut",
 						dir: "auto",
-						children: u ? H("seat.loads") : s
+						children: c ? V("seat.loads") : o
 					}),
-					t("span", {
+					y("span", {
 						class: "soft cut grow small-text",
-						children: [d, i.agent && H("people.with", { agent: R(T(i.agent)) })].filter(Boolean).join(" · ")
+						children: [l, a.agent && V("people.with", { agent: O(R(a.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && t("span", {
+					a.waitingSince && y("span", {
 						class: "time",
-						title: H("seat.waits", { time: k(l.seconds) }),
-						children: k(l.seconds)
+						title: V("seat.waits", { time: I(s.seconds) }),
+						children: I(s.seconds)
 					}),
-					!i.isClosed && !u && t(ii, {
-						chat: e,
-						name: s,
-						supervisor: n
+					!a.isClosed && !c && y(aa, {
+						chat: n,
+						name: o,
+						supervisor: r
 					}),
-					t(a, {
+					y(e, {
 						bare: !0,
 						small: !0,
-						iconLabel: H("seat.leave"),
-						icon: j,
-						onClick: () => n.leave(e)
+						iconLabel: V("seat.leave"),
+						icon: k,
+						onClick: () => r.leave(n)
 					})
 				]
 			}),
-			t(b, {
-				model: r,
-				describe: y,
-				author: C,
-				whisper: (e, t) => nt(e.event, t),
-				original: le,
-				children: [t(L, { model: r }), t(re, {
-					model: r,
-					explain: o,
-					describeWrite: ({ frame: e }) => H(ti[e.op] ?? "seat.more"),
-					onEdit: (t, { frame: n }) => {
-						let r = e.draft(n.audience === "staff" ? "staff" : "all");
-						r.value = r.value ? `${t}
-${r.value}` : t;
+			y(ce, {
+				model: i,
+				describe: oe,
+				author: nt,
+				whisper: (e, t) => lt(e.event, t),
+				original: ot,
+				children: [y(en, { model: i }), y(ee, {
+					model: i,
+					explain: t,
+					describeWrite: ({ frame: e }) => V(na[e.op] ?? "seat.more"),
+					onEdit: (e, { frame: t }) => {
+						let r = n.draft(t.audience === "staff" ? "staff" : "all");
+						r.value = r.value ? `${e}
+${r.value}` : e;
 					}
 				})]
 			}),
-			i.isClosed ? t("p", {
+			a.isClosed ? y("p", {
 				class: "under",
-				children: H("seat.over")
-			}) : t("footer", { children: [f ? t("p", {
+				children: V("seat.over")
+			}) : y("footer", { children: [u ? y("p", {
 				class: "under",
 				children: [
-					H("seat.yours"),
+					V("seat.yours"),
 					" ",
-					t("a", {
-						...D("watch", ""),
-						children: H("seat.desk")
+					y("a", {
+						...A("watch", ""),
+						children: V("seat.desk")
 					})
 				]
-			}) : t(ri, {
-				chat: e,
-				supervisor: n
-			}), (i.mode === "coach" || i.mode === "open") && t(dr, {
-				chat: e,
-				socket: n.socket,
-				name: s
+			}) : y(ia, {
+				chat: n,
+				supervisor: r
+			}), (a.mode === "coach" || a.mode === "open") && y(ea, {
+				chat: n,
+				socket: r.socket,
+				name: o
 			})] })
 		]
 	});
 }
-function ri({ chat: e, supervisor: n }) {
-	let { mode: r } = e.summary.value;
-	return t("fieldset", {
+function ia({ chat: e, supervisor: t }) {
+	let { mode: n } = e.summary.value;
+	return y("fieldset", {
 		class: "switch",
-		children: [t("legend", {
+		children: [y("legend", {
 			class: "unseen",
-			children: H("seat.part")
-		}), ei.map((i) => t("label", { children: [t("input", {
+			children: V("seat.part")
+		}), ta.map((r) => y("label", { children: [y("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: r === i,
-			onChange: () => n.join(e, i)
-		}), H(`seat.${i}`)] }, i))]
+			checked: n === r,
+			onChange: () => t.join(e, r)
+		}), V(`seat.${r}`)] }, r))]
 	});
 }
-function ii({ chat: { session: e, summary: n }, name: r, supervisor: i }) {
-	let { take: o } = i, s = o.wanted.value.has(e);
-	return t(ie, {
-		label: H("seat.more"),
-		icon: et,
+function aa({ chat: { session: t, summary: n }, name: r, supervisor: i }) {
+	let { take: a } = i, o = a.wanted.value.has(t);
+	return y(u, {
+		label: V("seat.more"),
+		icon: L,
 		children: [
-			t(a, {
+			y(e, {
 				bare: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
-					session: e,
+					session: t,
 					name: r
 				},
-				children: H("act.hand")
+				children: V("act.hand")
 			}),
-			n.value.agent !== i.me && (s || o.isPossible) && t(a, {
+			n.value.agent !== i.me && (o || a.isPossible) && y(e, {
 				bare: !0,
-				disabled: s,
-				onClick: () => void o.go(e),
-				children: H(s ? "act.taking" : "act.take")
+				disabled: o,
+				onClick: () => void a.go(t, n.value.agent || null),
+				children: V(o ? "act.taking" : "act.take")
 			}),
-			t(a, {
+			y(e, {
+				bare: !0,
+				onClick: () => i.dialog.value = {
+					what: "routing",
+					session: t,
+					name: r
+				},
+				children: V("act.routingLong")
+			}),
+			y(e, {
 				bare: !0,
 				onClick: () => i.dialog.value = {
 					what: "close",
-					session: e,
+					session: t,
 					name: r
 				},
-				children: H("act.close")
+				children: V("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function ai({ supervisor: e }) {
-	let n = e.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
-	return t("section", {
+function oa({ supervisor: t }) {
+	let n = t.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = t.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
+	return y("section", {
 		class: "seats",
-		"aria-label": H("seats.title"),
-		children: [(e.followed.value.length > 0 || r > 0) && t("header", { children: [
-			e.followed.value.map((n) => t("span", {
+		"aria-label": V("seats.title"),
+		children: [(t.followed.value.length > 0 || r > 0) && y("header", { children: [
+			t.followed.value.map((e) => y("span", {
 				class: "chip",
-				children: [H("seats.of", { name: R(T(n)) }), t("button", {
+				children: [V("seats.of", { name: O(R(e)) }), y("button", {
 					type: "button",
 					class: "link",
-					"aria-label": H("agents.unfollow", { name: T(n) }),
-					onClick: () => e.unfollow(n),
-					children: H("seats.stop")
+					"aria-label": V("agents.unfollow", { name: R(e) }),
+					onClick: () => t.unfollow(e),
+					children: V("seats.stop")
 				})]
-			}, n)),
-			t("span", { class: "grow" }),
-			r > 0 && t(a, {
+			}, e)),
+			y("span", { class: "grow" }),
+			r > 0 && y(e, {
 				bare: !0,
 				small: !0,
-				onClick: () => e.dismissEnded(),
-				children: H("seats.clear", { count: r })
+				onClick: () => t.dismissEnded(),
+				children: V("seats.clear", { count: r })
 			})
-		] }), t("div", {
+		] }), y("div", {
 			class: "grid",
-			children: [n.map((n) => t(ni, {
-				chat: n,
-				supervisor: e
-			}, n.session)), i.map((e) => t("p", {
+			children: [n.map((e) => y(ra, {
+				chat: e,
+				supervisor: t
+			}, e.session)), i.map((e) => y("p", {
 				class: "seat none",
-				children: H("seats.quiet", { name: R(T(e)) })
+				children: V("seats.quiet", { name: O(R(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var J = {
+var Y = {
 	nick: "",
 	customer: 0,
 	service: "",
@@ -770,12 +955,12 @@ var J = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, Y = {
+}, sa = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function oi(e, t, n) {
+function ca(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -790,7 +975,7 @@ function oi(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: Y[String(s)] ?? "open"
+				mode: sa[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -841,15 +1026,15 @@ function oi(e, t, n) {
 // src/watch/monitored/chat.ts
 var X = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		x(this, "session", void 0), x(this, "model", void 0), x(this, "summary", void 0), x(this, "followed", void 0), x(this, "store", void 0), x(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		E(this, "session", void 0), E(this, "model", void 0), E(this, "summary", void 0), E(this, "followed", void 0), E(this, "store", void 0), E(this, "next", Y), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = oi(this.next, e, r);
+				this.next = ca(this.next, e, r);
 			}
-		}), this.summary = h(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = c(() => this.model.events.value.length ? this.next : Y);
 	}
 	draft(e) {
-		return te(this.store, `session.${this.session}.draft.${e}`);
+		return m(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -866,33 +1051,48 @@ var X = class {
 			}[e]
 		});
 	}
-}, si = 3e4, ci = class {
-	constructor(t) {
-		x(this, "own", e(null)), x(this, "wanted", e(new Set())), x(this, "supervisor", void 0), x(this, "before", null), this.supervisor = t;
+}, la = 3e4, ua = class {
+	constructor(e) {
+		E(this, "own", v(null)), E(this, "wanted", v(new Set())), E(this, "supervisor", void 0), E(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
-		let { capacity: e = 0, busy: t = 0 } = this.own.value ?? {};
-		return t + this.wanted.value.size < e;
+		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
+		return n + this.wanted.value.size < e;
 	}
-	async go(e) {
-		this.want(e, !0), await this.supervisor.report(H("take.comes"), async () => {
+	async go(e, t) {
+		this.want(e, !0), await (s() ? this.pull(e, t) : this.transferToSelf(e));
+	}
+	async pull(e, t) {
+		await this.supervisor.report(V("take.done"), async () => {
+			let n = {
+				id: D(),
+				...t ? { from: t } : {}
+			};
+			await M("POST /v1/sessions/{session}/pull", {
+				path: { session: e },
+				body: n
+			}), this.supervisor.monitor(e);
+		}), this.want(e, !1);
+	}
+	async transferToSelf(e) {
+		await this.supervisor.report(V("take.comes"), async () => {
 			try {
 				let t = {
-					id: w(),
+					id: D(),
 					agent: this.supervisor.me
 				};
-				await l("POST /v1/sessions/{session}/transfer", {
+				await M("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), si);
+			setTimeout(() => this.givesUp(e), la);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && this.answer(t);
+		e && (this.own.value = e), t && !s() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -900,16 +1100,16 @@ var X = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: w(),
+				id: D(),
 				session: t
 			}
 		};
-		if (!n) return void l("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(H("take.done"), () => l("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void M("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(V("take.done"), () => M("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: H("take.late"),
+			text: V("take.late"),
 			isError: !0
 		});
 	}
@@ -919,30 +1119,30 @@ var X = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await l("POST /v1/agents/me/state", { body: {
-			id: w(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await M("POST /v1/agents/me/state", { body: {
+			id: D(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await l("POST /v1/agents/me/state", { body: {
-			id: w(),
+		this.before = null, e && await M("POST /v1/agents/me/state", { body: {
+			id: D(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, Z = 200, Q = new ae("sessionStorage", "holdfast.watch."), li = class {
-	constructor(t) {
-		x(this, "socket", void 0), x(this, "board", e(null)), x(this, "chats", e([])), x(this, "followed", e(Q.get("followed") ?? [])), x(this, "feedback", e(null)), x(this, "dialog", e(null)), x(this, "trends", new nn(Q)), x(this, "take", void 0), x(this, "me", void 0), x(this, "isUnsupported", e(!1)), x(this, "stopTrends", () => {}), x(this, "boardRequestId", ""), x(this, "followRequests", new Map()), this.me = t.agent, this.socket = new se(t, {
+}, Z = 200, Q = new se("sessionStorage", "holdfast.watch."), da = class {
+	constructor(e) {
+		E(this, "socket", void 0), E(this, "board", v(null)), E(this, "chats", v([])), E(this, "followed", v(Q.get("followed") ?? [])), E(this, "feedback", v(null)), E(this, "dialog", v(null)), E(this, "trends", new dn(Q)), E(this, "take", void 0), E(this, "me", void 0), E(this, "isUnsupported", v(!1)), E(this, "stopTrends", () => {}), E(this, "boardRequestId", ""), E(this, "followRequests", new Map()), this.me = e.agent, this.socket = new it(e, {
 			store: Q,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new ci(this);
+		}), this.take = new ua(this);
 	}
 	start() {
-		let e = h(() => Math.floor(N.value / 6e4));
-		this.stopTrends = E(() => {
+		let e = c(() => Math.floor(F.value / 6e4));
+		this.stopTrends = f(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Q.get("seats") ?? []) this.monitor(e);
@@ -959,7 +1159,7 @@ var X = class {
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = E(() => {
+		let n = f(() => {
 			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
 		});
 	}
@@ -975,10 +1175,10 @@ var X = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: w(),
+			id: D(),
 			then: "keep"
 		};
-		l("POST /v1/sessions/{session}/leave", {
+		M("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -987,7 +1187,7 @@ var X = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = w();
+		let t = D();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -997,7 +1197,7 @@ var X = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: w(),
+			id: D(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1006,18 +1206,18 @@ var X = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(H("done.handed", { name: R(n) }), async () => {
+		await this.report(V("done.handed", { name: O(n) }), async () => {
 			let n = { session: e };
-			r && await l("POST /v1/sessions/{session}/notes", {
+			r && await M("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: w(),
+					id: D(),
 					text: r
 				}
-			}), await l("POST /v1/sessions/{session}/transfer", {
+			}), await M("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: w(),
+					id: D(),
 					...t
 				}
 			});
@@ -1026,26 +1226,36 @@ var X = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: w() }
+			body: { id: D() }
 		};
-		await this.report(H("done.closed"), () => l("POST /v1/sessions/{session}/close", t));
+		await this.report(V("done.closed"), () => M("POST /v1/sessions/{session}/close", t));
 	}
-	async report(e, t) {
+	async setAgentState(e, t, n) {
+		let r = {
+			path: { agent: e },
+			body: {
+				id: D(),
+				state: n
+			}
+		};
+		await this.report(V(`done.${n}`, { name: t }), () => M("POST /v1/agents/{agent}/state", r));
+	}
+	async report(e, n) {
 		try {
-			await t(), this.feedback.value = {
+			await n(), this.feedback.value = {
 				text: e,
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof ne)) throw e;
+			if (!(e instanceof st)) throw e;
 			this.feedback.value = {
-				text: o(e.details),
+				text: t(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		i(), this.boardRequestId = w(), this.socket.send({
+		b(), this.boardRequestId = D(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1062,15 +1272,15 @@ var X = class {
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
 	}
 	onRejected(e) {
-		let t = this.followRequests.get(e.id ?? "");
-		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: o(e),
+		let n = this.followRequests.get(e.id ?? "");
+		n && this.setFollowed(this.followed.value.filter((e) => e !== n)), this.feedback.value = {
+			text: t(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(m.value?.queues.map(({ queue: e }) => e));
-		m.value && e.some(({ queue: e }) => !t.has(e)) && i();
+		let t = new Set(S.value?.queues.map(({ queue: e }) => e));
+		S.value && e.some(({ queue: e }) => !t.has(e)) && b();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1091,162 +1301,163 @@ var X = class {
 		this.followed.value = e, Q.set("followed", e);
 	}
 };
-function ui({ who: e }) {
-	let n = oe(() => new li(e), []);
-	r(() => (n.start(), () => n.stop()), []);
-	let i = n.board.value, a = n.chats.value.length > 0 || n.followed.value.length > 0;
-	return t(S, {
+function eo({ who: e }) {
+	let t = rn(() => new da(e), []);
+	te(() => (t.start(), () => t.stop()), []);
+	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
+	return y(de, {
 		page: "watch",
-		socket: n.socket,
-		status: t(ra, { supervisor: n }),
-		children: [t("main", {
-			class: `page ${a ? "watching" : ""}`,
+		socket: t.socket,
+		status: y(ao, { supervisor: t }),
+		children: [y("main", {
+			class: `page ${r ? "watching" : ""}`,
 			children: [
-				t("header", { children: [
-					t("h1", { children: H("title") }),
-					t(ea, {}),
-					t(ta, {}),
-					t("span", { class: "grow" }),
-					t("a", {
+				y("header", { children: [
+					y("h1", { children: V("title") }),
+					y(no, {}),
+					y(ro, {}),
+					y("span", { class: "grow" }),
+					y("a", {
 						class: "button bare low",
 						href: function() {
-							let e = O.value.unit;
-							return `${de("watch/wall")}?${new URLSearchParams({
+							let e = j.value.unit;
+							return `${ct("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(V.value)
+								limit: String(H.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [t(ce, {}), H("wall.open")]
+						children: [y(ae, {}), V("wall.open")]
 					})
 				] }),
-				t(na, { supervisor: n }),
-				d.value ? i ? t(di, {
-					supervisor: n,
-					board: i
-				}) : t(ia, { isOld: n.isUnsupported.value }) : t(aa, {})
+				y(io, { supervisor: t }),
+				le.value ? n ? y(to, {
+					supervisor: t,
+					board: n
+				}) : y(oo, { isOld: t.isUnsupported.value }) : y(so, {})
 			]
-		}), t(sn, { supervisor: n })]
+		}), y(sr, { supervisor: t })]
 	});
 }
-function di({ supervisor: e, board: n }) {
-	let r = e.trends.trend.value, i = an(n, O.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return t(s, { children: [
-		n.partial && t("p", {
+function to({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = tr(t, j.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return y(C, { children: [
+		t.partial && y("p", {
 			class: "notice",
 			role: "status",
-			children: H("board.partial")
+			children: V("board.partial")
 		}),
-		t(tn, {
-			board: i,
-			trend: r
+		y(ei, { board: t }),
+		y(ln, {
+			board: r,
+			trend: n
 		}),
-		t("div", {
+		y("div", {
 			class: "split",
-			children: [t("div", {
+			children: [y("div", {
 				class: "stack",
 				children: [
-					t(sr, {
-						queues: i.queues,
-						trend: r
+					y(ci, {
+						queues: r.queues,
+						trend: n
 					}),
-					t(nr, {
+					y(ri, {
 						supervisor: e,
-						board: n
+						board: t
 					}),
-					a && t(U, {
-						agents: i.agents,
+					i && y(W, {
+						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), a ? t(ai, { supervisor: e }) : t(U, {
-				agents: i.agents,
+			}), i ? y(oa, { supervisor: e }) : y(W, {
+				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function ea() {
-	let e = m.value?.units ?? [];
+function no() {
+	let e = S.value?.units ?? [];
 	if (e.length < 2) return null;
-	let n = H("filter.unit");
-	return t("select", {
+	let t = V("filter.unit");
+	return y("select", {
 		class: "pick",
-		"aria-label": n,
-		title: n,
-		value: O.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => A({ unit: e.value }),
-		children: [t("option", {
+		"aria-label": t,
+		title: t,
+		value: j.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => P({ unit: e.value }),
+		children: [y("option", {
 			value: "",
-			children: H("filter.units")
-		}), e.map(({ unit: e, title: n }) => t("option", {
+			children: V("filter.units")
+		}), e.map(({ unit: e, title: t }) => y("option", {
 			value: e,
-			children: n || e
+			children: t || e
 		}, e))]
 	});
 }
-function ta() {
-	let e = H("filter.limit"), n = [...new Set([...ct, V.value])].sort((e, t) => e - t);
-	return t("select", {
+function ro() {
+	let e = V("filter.limit"), t = [...new Set([...an, H.value])].sort((e, t) => e - t);
+	return y("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: V.value,
+		value: H.value,
 		onChange: ({ currentTarget: e }) => {
-			rn(Number(e.value)), A({ limit: "" });
+			er(Number(e.value)), P({ limit: "" });
 		},
-		children: n.map((e) => t("option", {
+		children: t.map((e) => y("option", {
 			value: e,
-			children: H("filter.limitIs", { time: k(e) })
+			children: V("filter.limitIs", { time: I(e) })
 		}, e))
 	});
 }
-function na({ supervisor: e }) {
-	let n = e.feedback.value, r = I(0);
-	return _(() => {
-		e.feedback.value && (r.value = N.peek());
-	}), _(() => {
-		N.value - r.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), t("div", {
+function io({ supervisor: t }) {
+	let n = t.feedback.value, r = p(0);
+	return h(() => {
+		t.feedback.value && (r.value = F.peek());
+	}), h(() => {
+		F.value - r.value > 8e3 && t.feedback.peek()?.isError === !1 && (t.feedback.value = null);
+	}), y("div", {
 		role: n?.isError ? "alert" : "status",
 		class: `news ${n?.isError ? "bad" : ""}`,
-		children: n && t(s, { children: [t("span", {
+		children: n && y(C, { children: [y("span", {
 			class: "grow",
 			children: n.text
-		}), t(a, {
+		}), y(e, {
 			bare: !0,
 			small: !0,
-			iconLabel: H("news.away"),
-			icon: j,
-			onClick: () => e.feedback.value = null
+			iconLabel: V("news.away"),
+			icon: k,
+			onClick: () => t.feedback.value = null
 		})] })
 	});
 }
-function ra({ supervisor: e }) {
-	let n = e.take.own.value?.busy ?? 0;
-	return t("span", { children: n ? H("status.own", { count: n }) : H("status.watch") });
+function ao({ supervisor: e }) {
+	let t = e.take.own.value?.busy ?? 0;
+	return y("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
 }
-var ia = ({ isOld: e }) => t("p", {
+var oo = ({ isOld: e }) => y("p", {
 	class: "empty",
 	role: "status",
-	children: H(e ? "board.old" : "board.waits")
-}), aa = () => t("div", {
+	children: V(e ? "board.old" : "board.waits")
+}), so = () => y("div", {
 	class: "empty",
 	children: [
-		t("h2", { children: H("need.supervisor") }),
-		t("p", { children: H("need.how") }),
-		t("a", {
-			...D("watch", ""),
-			children: H("seat.desk")
+		y("h2", { children: V("need.supervisor") }),
+		y("p", { children: V("need.how") }),
+		y("a", {
+			...A("watch", ""),
+			children: V("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await n(navigator.languages, rt), $ && ee(t(
+await rt(navigator.languages, et), $ && a(y(
 	// src/watch/Watch.tsx
 	function() {
-		let e = tt.value;
-		return e ? t(ui, { who: e }, e.agent) : t(M, {});
+		let e = ut.value;
+		return e ? y(eo, { who: e }, e.agent) : y(dt, {});
 	},
 	{}
 ), $);
