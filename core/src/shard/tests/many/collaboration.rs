@@ -9,11 +9,11 @@ use crate::agent::PULL_TIMEOUT;
 use crate::agent::event::{AgentAct, Stage};
 use crate::limits;
 use crate::session::Refusal;
-use crate::session::event::{Consult, ConsultTarget, EventKind, Pull, Target};
+use crate::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::{RequestError, capacity};
+use crate::shard::api::{Principal, RequestError, capacity};
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::types::{AgentId, ConsultMode, MessageId, ReservationId, SessionId, Via};
+use crate::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
 
 /// Lets agents pull from the queue, and signs in two of them.
 async fn allow_pulls(node: &Node) {
@@ -79,8 +79,13 @@ async fn holds(node: &Node, agent: &str, stages: &[Stage]) -> Option<Reservation
 
 /// Waits until the session has recorded this many confirmations, after which it writes nothing by itself.
 async fn settled(node: &Node, id: SessionId, count: usize) {
-    let is_settled = |what: &EventKind| matches!(what, EventKind::Settled { .. });
-    while node.all(id).await.unwrap().iter().filter(|event| is_settled(&event.what)).count() < count {
+    // Only the system may read these events.
+    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+    loop {
+        let events = node.router.page(system.clone(), id, Seq(0), 500).await.unwrap().events;
+        if events.iter().filter(|event| matches!(event.what, EventKind::Settled { .. })).count() >= count {
+            return;
+        }
         tokio::task::yield_now().await;
     }
 }
