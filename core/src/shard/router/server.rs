@@ -120,8 +120,7 @@ impl PeerServer {
             return Answer(Ok(Response::Queues(self.services.queue_stats.all())));
         }
         Answer(match self.search.local.send(request).await {
-            Ok(Response::Summary(summary)) => Ok(Response::Summary(Box::new(self.rights.shown(*summary)))),
-            Ok(response) => Ok(response),
+            Ok(response) => Ok(self.rights.response(response)),
             Err(missed) => Err(self.why(shard, missed)),
         })
     }
@@ -337,7 +336,7 @@ impl StreamServer<'_> {
                     attaching = None;
                     self.attached(result).await
                 }
-                Turn::Delivery(delivery) => self.tell(&delivery.into()).await,
+                Turn::Delivery(delivery) => self.deliver(delivery).await,
                 Turn::Lost => self.tell_the_rest(&mut inbox).await,
                 Turn::Over => Err(Over),
             };
@@ -350,9 +349,13 @@ impl StreamServer<'_> {
     /// What the worker has said before it ended still goes down.
     async fn tell_the_rest(&self, inbox: &mut mpsc::Receiver<Delivery>) -> Result<(), Over> {
         while let Ok(delivery) = inbox.try_recv() {
-            self.tell(&delivery.into()).await?;
+            self.deliver(delivery).await?;
         }
         Err(Over)
+    }
+
+    async fn deliver(&self, delivery: Delivery) -> Result<(), Over> {
+        self.tell(&self.serve.rights.delivery(delivery).into()).await
     }
 
     async fn tell(&self, down: &Down) -> Result<(), Over> {

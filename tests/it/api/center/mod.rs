@@ -4,6 +4,7 @@ mod asynchronous;
 mod capacity;
 mod collaboration;
 mod contacts;
+mod edge_rights;
 mod embedding;
 mod replay;
 mod routing;

@@ -2,14 +2,15 @@
 //! compromised, so it may act as a customer and as nobody else.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::center::Center;
 use crate::session::Head;
-use crate::session::event::{Actor, Notice, Party};
+use crate::session::event::{Actor, Event, EventKind, Notice, Party};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::request::Request;
+use crate::shard::api::request::{Request, Response};
 use crate::shard::api::staffing::Staffing;
-use crate::shard::api::{Principal, Summary};
+use crate::shard::api::{Delivery, Principal, Summary};
 use crate::shard::wire::Open;
 use crate::types::file::FileId;
 use crate::types::{Audience, Role};
@@ -66,8 +67,40 @@ impl PeerRights {
         }
     }
 
+    /// The part of a response that the peer may see.
+    #[must_use]
+    pub fn response(self, response: Response) -> Response {
+        match response {
+            Response::Summary(summary) => Response::Summary(Box::new(self.shown(*summary))),
+            Response::Page(mut page) => {
+                page.events.iter_mut().for_each(|event| self.redact(event));
+                Response::Page(page)
+            }
+            other => other,
+        }
+    }
+
+    /// The part of a stream's delivery that the peer may see.
+    #[must_use]
+    pub fn delivery(self, mut delivery: Delivery) -> Delivery {
+        if let Delivery::Event { event, .. } = &mut delivery {
+            self.redact(event);
+        }
+        delivery
+    }
+
+    /// Customers see `Queued`, but its requirements name the contact's previous agent, skills and queues.
+    fn redact(self, event: &mut Arc<Event>) {
+        if self == Self::Edge
+            && matches!(event.what, EventKind::Queued { requirements: Some(_), .. })
+            && let EventKind::Queued { requirements, .. } = &mut Arc::make_mut(event).what
+        {
+            *requirements = None;
+        }
+    }
+
     /// The summary that the peer may see. An edge gets nothing that only staff know about the customer.
-    pub(in crate::shard) fn shown(self, summary: Summary) -> Summary {
+    fn shown(self, summary: Summary) -> Summary {
         if self == Self::Node {
             return summary;
         }

@@ -1,0 +1,34 @@
+//! What a node sends to an edge, which is assumed to be compromised.
+
+use std::sync::Arc;
+
+use holdfast::session::Phase;
+use holdfast::session::event::{Actor, Event, EventKind};
+use holdfast::shard::api::request::Response;
+use holdfast::shard::api::{Delivery, EventPage};
+use holdfast::shard::router::edge::PeerRights;
+use holdfast::types::routing::{Preference, Requirements};
+use holdfast::types::{AgentId, Audience, Seq, SessionId, Time};
+
+fn queued(requirements: Option<Box<Requirements>>) -> Arc<Event> {
+    let what = EventKind::Queued { queue: "support".into(), priority: 0, since: Time(1), requirements };
+    let (by, audience) = (Actor::System, Audience::All);
+    Arc::new(Event { seq: Seq(3), at: Time(1), by, audience, id: None, masked: 0, what })
+}
+
+fn page(event: Arc<Event>) -> Response {
+    let (events, voices) = (vec![event], Vec::new());
+    Response::Page(EventPage { events, next: Seq(3), more: false, phase: Phase::Online, voices })
+}
+
+#[test]
+fn an_edge_does_not_learn_the_previous_agent_from_a_queued_event() {
+    let prefer = Some(Preference { agent: AgentId("ann".into()), duration: 1_000 });
+    let stored = queued(Some(Box::new(Requirements { prefer, ..Requirements::default() })));
+    for (rights, expected) in [(PeerRights::Edge, queued(None)), (PeerRights::Node, stored.clone())] {
+        let Response::Page(read) = rights.response(page(stored.clone())) else { panic!("not a page") };
+        let live = rights.delivery(Delivery::Event { session: SessionId([1; 16]), event: stored.clone() });
+        let Delivery::Event { event, .. } = live else { panic!("not an event") };
+        assert_eq!((&read.events[0], &event), (&expected, &expected), "{rights:?}");
+    }
+}
