@@ -36,7 +36,7 @@ fn pick(seed: u64, salt: u64, bound: u64) -> u64 {
 }
 
 fn center() -> Outcome<Center> {
-    let mut text = "[unit.shop]\n[routing]\npriority_aging = \"1m\"\n".to_owned();
+    let mut text = "[unit.shop]\ntitle = \"Shop\"\n[routing]\npriority_aging = \"1m\"\n".to_owned();
     (0..SKILLS).try_for_each(|skill| writeln!(text, "[skill.k{skill}]"))?;
     for n in 0..QUEUES {
         writeln!(text, "[service.q{n}]\nunit = \"shop\"\nqueue = \"q{n}\"\n[queue.q{n}]\nunit = \"shop\"")?;

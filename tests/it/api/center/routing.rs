@@ -10,6 +10,8 @@ use crate::support::{Agent, Customer, Desk, Node, Socket};
 
 const CONFIGURATION: &str = r#"
 [unit.other]
+title = "Other"
+
 [skill.law]
 
 [queue.legal]
