@@ -51,6 +51,22 @@ impl Session {
         self.earliest(presence, rules).map(|(at, _)| at)
     }
 
+    /// Whether only the idle timer is running. The next message resets it, so the clock may be corrected
+    /// then.
+    #[must_use]
+    pub fn is_at_ease(&self, rules: &DecisionContext<'_>) -> bool {
+        let times = self.line.waiting || self.line.offer.is_some() || self.idle_closes.is_some();
+        let all_here = self.present.iter().all(|here| here.away.is_none());
+        let flows = self.flow.as_ref().is_some_and(|at| at.own.is_some());
+        let due = self.park_due().or_else(|| self.consult_due()).or_else(|| self.reply_due(rules));
+        self.phase == Phase::Online
+            && !self.awaits_customer()
+            && !times
+            && !flows
+            && all_here
+            && due.is_none()
+    }
+
     pub(super) fn tick(&self, presence: &mut Presence, rules: &DecisionContext<'_>, now: Time) -> Decision {
         presence.prune(self);
         let mut builder = DecisionBuilder::new(self, rules, now);

@@ -311,16 +311,6 @@ impl Session {
         &self.data
     }
 
-    /// Whether only the idle timer is running. The next message resets it, so the clock may be corrected
-    /// then.
-    #[must_use]
-    pub fn is_at_ease(&self) -> bool {
-        let times = self.line.waiting || self.line.offer.is_some() || self.idle_closes.is_some();
-        let all_here = self.present.iter().all(|here| here.away.is_none());
-        let flows = self.flow.as_ref().is_some_and(|at| at.own.is_some());
-        self.phase == Phase::Online && !self.awaits_customer() && !times && !flows && all_here
-    }
-
     /// The present parties, and whether each is away.
     pub fn parties(&self) -> impl Iterator<Item = (&Party, bool)> {
         self.present.iter().map(|here| (&here.party, here.away.is_some()))

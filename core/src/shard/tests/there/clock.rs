@@ -136,6 +136,7 @@ fn a_conversation_comes_to_the_true_time_with_the_next_words() {
         let node = node(&disk, &clock).await;
         accepted(&node.create(id).await);
         node.serve("ann", id).await;
+        accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
         clock.set(0);
         accepted(&node.say(&customer(), id, ("m0", None, "now?")).await);
         accepted(&node.say(&customer(), id, ("m1", None, "now!")).await);
@@ -143,6 +144,25 @@ fn a_conversation_comes_to_the_true_time_with_the_next_words() {
         let (first, last) = (events[0].at, events.last().unwrap().at);
         assert!(last.since(first) >= 3_600_000, "{} ms", last.since(first));
         clock.advance(10_000);
+        all_are_there(&node, id).await;
+    });
+}
+
+/// Catching up would make the agent's first message an hour overdue.
+#[test]
+fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
+    live(async {
+        let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+        clock.set(-HOUR);
+        let node = node(&disk, &clock).await;
+        accepted(&node.create(id).await);
+        node.serve("ann", id).await;
+        clock.set(0);
+        accepted(&node.say(&customer(), id, ("m0", None, "now?")).await);
+        accepted(&node.say(&customer(), id, ("m1", None, "now!")).await);
+        let events = node.all(id).await.unwrap();
+        assert!(events.last().unwrap().at.since(events[0].at) < 600_000, "{events:?}");
+        accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
         all_are_there(&node, id).await;
     });
 }

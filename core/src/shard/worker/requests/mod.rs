@@ -278,7 +278,8 @@ impl Worker {
         let by = self.clock_offset - journal.clock_offset;
         if let Machine::Session(session, presence) = &mut journal.machine
             && by > limits::CLOCK_NEAR.cast_signed()
-            && session.is_at_ease()
+            && let Some(place) = self.shared.centers.place(session.service(), false, self.wall_clock())
+            && session.is_at_ease(&self.rules(&place, journal.clock_offset))
         {
             presence.moved(by);
             journal.clock_offset = self.clock_offset;
