@@ -19,6 +19,11 @@ impl Session {
                 }
                 self.line.avoid.extend(deadlines.removed.take());
             }
+            EventKind::Joined(party) if party.role == Role::Customer => {
+                if self.present.iter().filter(|here| here.party.role == Role::Customer).count() == 1 {
+                    deadlines.restart(event.at);
+                }
+            }
             EventKind::Assigned { via, .. } => deadlines.assign(event.at, *via),
             EventKind::Left { reason: LeaveReason::Removed, .. } if event.by == Actor::System => {
                 let agent = self.past.back().and_then(|past| past.agent.as_ref());
@@ -67,6 +72,12 @@ impl DeadlineState {
         self.removed = None;
         // A conference participant has been in the chat already, and owes a reply only if one is pending.
         self.unanswered = via != Via::Promoted || self.wait_from.is_some();
+    }
+
+    /// Time without a customer does not count, because there was nobody to reply to.
+    fn restart(&mut self, at: Time) {
+        self.assigned_at = self.assigned_at.and(Some(at));
+        self.wait_from = self.wait_from.and(Some(at));
     }
 
     fn miss(&mut self, kind: DeadlineKind) {

@@ -60,6 +60,16 @@ fn an_unanswered_customer_returns_to_the_queue_step_of_a_flow() {
 }
 
 #[test]
+fn deadlines_run_only_from_the_arrival_of_an_invited_customer() {
+    let mut play = with_deadlines(Start::Unborn, OnMissed::Alert);
+    play.script("0:00 crm creates\n0:01 crm transfers support\n0:02 eve reserved\n0:03 eve accepts");
+    play.script("0:03 journals answer\n15:00 crm invites\n26:00 clock");
+    let expected =
+        ["17:00 - missed FirstReply [Staff]", "25:00 - missed Idle [Staff]", "25:00 - left 1 Removed"];
+    assert_eq!(lines(&play, &["missed", "Removed"]), expected, "{}", play.transcript());
+}
+
+#[test]
 fn on_unanswered_close_treats_the_chat_as_idle() {
     let mut play = Play::at(Start::Served);
     play.center.level = 3;
