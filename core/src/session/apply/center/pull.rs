@@ -9,6 +9,7 @@ impl Session {
             // The agent is concluded by a later event of the same decision.
             self.pull.return_to = self.assigned().filter(|_| *returns).map(|(agent, _)| agent.clone());
             self.line.waiting = false;
+            self.reset_idle(event);
         } else if let EventKind::Assigned { .. } | EventKind::Queued { .. } | EventKind::Transferred(_) =
             &event.what
         {

@@ -167,6 +167,14 @@ fn a_transfer_to_a_step_frees_the_agent_and_the_customer_returns_with_the_same_s
 }
 
 #[test]
+fn a_transfer_to_a_step_restarts_the_idle_timer() {
+    let mut play = served_in_flow();
+    play.script("0:10 eve says hello\n12:00 eve sends payment\n15:00 customer says card");
+    assert!(play.transcript().contains("idle alert, closes 12:10"), "{}", play.transcript());
+    assert_eq!(play.session.queue(), Some("support"), "{}", play.transcript());
+}
+
+#[test]
 fn without_return_no_agent_is_preferred() {
     let mut play = served_in_flow();
     play.ask(
