@@ -35,7 +35,8 @@ impl Session {
 
     /// Whether it waits for an agent although the customer has not written, and so expects no message.
     pub(in crate::session::decide) fn is_back_by_due_time(&self) -> bool {
-        self.park.current.as_ref().is_some_and(|parking| !parking.unread)
+        let is_silent = |parking: &Parking| !parking.unread && self.park.customer_wrote < parking.seq;
+        self.park.current.as_deref().is_some_and(is_silent)
     }
 
     /// Whether a decision of the fast path holds something that wakes this conversation.

@@ -303,6 +303,14 @@ fn outside_opening_hours_the_customer_is_told_once_and_queued() {
 }
 
 #[test]
+fn a_customer_who_writes_after_the_due_time_is_told_that_the_service_is_closed() {
+    let mut play = parked();
+    (play.open, play.staffed, play.closed_at) = (false, false, play.now.plus(HOUR));
+    play.script("30:00:00 customer says Hello?\n30:01:00 customer says Anyone?\n31:00:00 clock");
+    assert_eq!(play.transcript().matches("Closed.").count(), 1, "{}", play.transcript());
+}
+
+#[test]
 fn a_parked_or_woken_customer_may_send_files_that_need_an_agent() {
     let mut play = parked();
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
