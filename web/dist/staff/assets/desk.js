@@ -3164,8 +3164,43 @@ function ry(e) {
 		onRest: a
 	};
 }
+// src/desk/list/Status.tsx
+var iy = 2, ay = ({ frame: e }) => e.op === "send" || e.op === "note";
+function oy({ desk: e }) {
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${I(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ay).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, iy);
+	return D(j, { children: [
+		t && D("span", { children: [
+			D("b", { children: n }),
+			" ",
+			K(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+		] }),
+		r && D("span", {
+			class: "cut",
+			children: K("status.external", { names: r })
+		}),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => D("span", { children: [
+			M(e),
+			":",
+			" ",
+			t ? K("status.line", {
+				count: t,
+				time: n ? V(H(n)) : ""
+			}) : K("status.nobody")
+		] }, e)),
+		!ur.value && D(j, { children: [i > 0 && D("span", { children: K("status.unsent", { count: i }) }), D("button", {
+			type: "button",
+			class: "keys",
+			onClick: () => e.socket.probe(),
+			children: K("status.try")
+		})] }),
+		eu.value && $.value !== "off" && D("span", {
+			class: "mute",
+			children: K("status.mute")
+		})
+	] });
+}
 // src/desk/parking/Preview.tsx
-function iy({ desk: t, entry: n }) {
+function sy({ desk: t, entry: n }) {
 	let r = t.workbins.find(n.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? n, u = q(a), d = c ? K("workbin.wrote", { name: I(u) }) : K("done.parked", { due: U(s) });
 	return D("section", {
 		class: "sheet wide preview-sheet",
@@ -3201,41 +3236,6 @@ function iy({ desk: t, entry: n }) {
 			})
 		]
 	});
-}
-// src/desk/Status.tsx
-var ay = 2, oy = ({ frame: e }) => e.op === "send" || e.op === "note";
-function sy({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${I(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(oy).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ay);
-	return D(j, { children: [
-		t && D("span", { children: [
-			D("b", { children: n }),
-			" ",
-			K(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
-		] }),
-		r && D("span", {
-			class: "cut",
-			children: K("status.external", { names: r })
-		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => D("span", { children: [
-			M(e),
-			":",
-			" ",
-			t ? K("status.line", {
-				count: t,
-				time: n ? V(H(n)) : ""
-			}) : K("status.nobody")
-		] }, e)),
-		!ur.value && D(j, { children: [i > 0 && D("span", { children: K("status.unsent", { count: i }) }), D("button", {
-			type: "button",
-			class: "keys",
-			onClick: () => e.socket.probe(),
-			children: K("status.try")
-		})] }),
-		eu.value && $.value !== "off" && D("span", {
-			class: "mute",
-			children: K("status.mute")
-		})
-	] });
 }
 // src/desk/sheet/Empty.tsx
 function cy({ desk: t }) {
@@ -3645,7 +3645,7 @@ function t4({ desk: e }) {
 	}, [s, c]), D(cr, {
 		page: "",
 		socket: e.socket,
-		status: D(sy, { desk: e }),
+		status: D(oy, { desk: e }),
 		onKeys: l.showKeys,
 		class: "desk",
 		children: [
@@ -3671,7 +3671,7 @@ function t4({ desk: e }) {
 							isOpen: a.value,
 							onClose: () => a.value = !1
 						})]
-					}, s.session) : c ? D(iy, {
+					}, s.session) : c ? D(sy, {
 						desk: e,
 						entry: c
 					}, c.session) : D(cy, { desk: e }),

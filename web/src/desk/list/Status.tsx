@@ -1,12 +1,12 @@
 /** The start of the status bar: how much room the agent has, who waits in line, what waits for the connection. */
 
-import { duration, isolate } from "../i18n/index.ts";
-import { queueTitle } from "../staff/choices.ts";
-import { isCurrent, secondsSince } from "../staff/index.ts";
-import type { OutboxEntry } from "../transport/index.ts";
-import { isMute, loudness } from "./alarm/index.ts";
-import { tDesk } from "./i18n.ts";
-import type { Desk } from "./state/desk.ts";
+import { duration, isolate } from "../../i18n/index.ts";
+import { queueTitle } from "../../staff/choices.ts";
+import { isCurrent, secondsSince } from "../../staff/index.ts";
+import type { OutboxEntry } from "../../transport/index.ts";
+import { isMute, loudness } from "../alarm/index.ts";
+import { tDesk } from "../i18n.ts";
+import type { Desk } from "../state/desk.ts";
 
 /** Queues that fit into the bar: those whose people wait longest. */
 const QUEUES = 2;
