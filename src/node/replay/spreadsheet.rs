@@ -43,7 +43,7 @@ struct Columns {
     handle: TimeColumn,
     patience: Option<TimeColumn>,
     wait: Option<TimeColumn>,
-    has_decimal_comma: bool,
+    delimiter: u8,
 }
 
 /// The customers in the file's order. With `center`, each must resolve to one of its queues; without, rows
@@ -62,7 +62,7 @@ pub fn read(text: &str, center: Option<&Center>) -> Result<Vec<Wait>, Invalid> {
     for record in reader.records() {
         let record = record.map_err(|error| Invalid { line: 1, problem: error.to_string() })?;
         let invalid = |problem| Invalid { line: skipped + line_of(text, &record), problem };
-        if record.iter().all(str::is_empty) {
+        if record.iter().all(str::is_empty) || is_total(&record) {
             continue;
         }
         match &columns {
@@ -140,7 +140,7 @@ impl Columns {
             handle: required("handle")?,
             patience: time("patience")?,
             wait: time("wait")?,
-            has_decimal_comma: delimiter != b',',
+            delimiter,
         })
     }
 
@@ -186,8 +186,17 @@ impl Columns {
 
     /// Milliseconds are whole numbers, so that `1.500` with a thousands separator is rejected and not misread.
     fn time(&self, column: TimeColumn, cell: &str, max: u64) -> Result<u64, String> {
-        let is_point = |c: char| c == '.' || (c == ',' && self.has_decimal_comma);
-        let (whole, fraction) = cell.split_once(is_point).unwrap_or((cell, ""));
+        let decimal = if self.delimiter == b',' { cell.to_owned() } else { cell.replace(',', ".") };
+        let exponential = decimal.parse::<f64>().ok().filter(|_| decimal.contains(['e', 'E']));
+        let decimal = exponential.map_or(decimal, |number| number.to_string());
+        let (whole, fraction) = decimal.split_once('.').unwrap_or((&decimal, ""));
+        let grouping = if self.delimiter == b';' { '.' } else { ',' };
+        if column.in_seconds && is_grouped(cell, grouping) {
+            let title = column.title();
+            return Err(format!(
+                "`{title}` is ambiguous: is `{grouping}` in `{cell}` a thousands separator? Remove it, or add a 0"
+            ));
+        }
         let is_number = [whole, fraction].iter().all(|part| part.bytes().all(|byte| byte.is_ascii_digit()));
         let millis = whole.parse::<u64>().ok().filter(|_| is_number).and_then(|whole| {
             if column.in_seconds {
@@ -212,6 +221,18 @@ impl TimeColumn {
     fn title(self) -> String {
         format!("{}_{}", self.name, if self.in_seconds { "s" } else { "ms" })
     }
+}
+
+/// Whether a number looks like `1.240`.
+fn is_grouped(cell: &str, separator: char) -> bool {
+    cell.split_once(separator).is_some_and(|(thousands, rest)| {
+        (1..=3).contains(&thousands.len()) && !thousands.starts_with('0') && rest.len() == 3
+    })
+}
+
+/// Whether this is a spreadsheet's row of sums.
+fn is_total(record: &StringRecord) -> bool {
+    record.get(0).is_some_and(|cell| ["total", "sum", "summe", "gesamt"].contains(&fold(cell).as_str()))
 }
 
 fn ending(cell: &str) -> Result<Ending, String> {

@@ -68,7 +68,8 @@ async fn a_day_gives_the_same_results_however_it_was_saved() {
     for variant in [semicolons.into_bytes(), utf_16, DAY.replace('\n', "\r").into_bytes()] {
         assert_eq!(replay(variant, None, "--agents 2").await, (0, output.clone(), customers.clone()));
     }
-    let (_, _, customers) = replay("arrives_s;handle_s\n0;2,5\n0,25;1\n", None, "--agents 1").await;
+    let (_, _, customers) =
+        replay("arrives_s;handle_s\n0;2,5E+00\n0,25;1\nTotal;3,5\n", None, "--agents 1").await;
     assert_eq!(results(&customers), ["answered 0 agent-1", "answered 2250 agent-1"]);
 }
 
@@ -122,6 +123,7 @@ async fn an_invalid_file_is_rejected_with_its_line() {
             "arrives_ms;handle_ms\r\n1;2\r\n\r\n1.500;2\r\n",
             "day.csv:4: `arrives_ms` must be whole milliseconds",
         ),
+        ("arrives_s;handle_s\n1;1.240\n", "day.csv:2: `handle_s` is ambiguous"),
         ("arrives_s,handle_s\n1,-2\n", "day.csv:2: `handle_s` must be a number of seconds"),
         ("arrives_s,handle_s\n1,\n", "day.csv:2: `handle_s` is empty"),
         ("arrives_s,handle_s\n1,5,2,5\n", "day.csv:2: 4 values, but the header has 2 columns"),
