@@ -155,8 +155,8 @@ metrics! {
     TIMERS_FIRED = Counter "holdfast_timers_fired_total" [] "timers"
         "Timers that fired; each produces one event.";
     CONTACTS = Counter "holdfast_contacts_total" ["result"] "requests"
-        "Work of the contact directory, by result: `created` or `matched` (a lookup by identifiers), \
-         `repeated` (the conversation was already linked), `backfilled` (an earlier record was processed).";
+        "Contact lookups by result: `created`, `matched`, `repeated` (the conversation was already linked) \
+         or `backfilled` (an earlier record).";
     BACKFILL_REACHED = Gauge "holdfast_contact_backfill_timestamp_seconds" [] "unix time"
         "Start time of the last earlier record that the contact backfill has linked; 0 unless the backfill \
          is running on this node.";

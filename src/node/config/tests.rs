@@ -50,10 +50,11 @@ fn later_layers_win() {
 
 #[test]
 fn frame_ancestors_are_origins() {
-    let listed = given("[listen.staff]\nframe_ancestors = [\"https://*.Example.com/\"]\n", &[]).unwrap();
+    let text = "[listen.staff]\nframe_ancestors = [\"https://*.Example.com/\"]\n";
+    let listed = load_given(&Given { text, environment: &[], flags: &[] }).unwrap();
     assert_eq!(listed.listen.staff.frame_ancestors.0, ["https://*.example.com"]);
     for value in ["*", "crm.example.com", "https://crm.example.com/desk", "https://a.com; script-src *"] {
-        let findings = wrong(&format!("[listen.staff]\nframe_ancestors = \"{value}\"\n"));
+        let findings = wrong(format!("[listen.staff]\nframe_ancestors = \"{value}\"\n").leak());
         assert!(findings[0].contains("is not an origin such as"), "{findings:?}");
     }
 }

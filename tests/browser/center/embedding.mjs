@@ -119,15 +119,18 @@ const TESTS = {
 
   async "the widget shows the estimated wait"(person, sue) {
     // Two answers give the queue an estimate.
+    await sue("/v1/agents/ann/state", { state: "not_ready" });
     const eva = await staff("eva");
-    const waiting = async (nick) => {
+    await eva("/v1/agents/me/state", { state: "ready" });
+    for (const nick of ["One", "Two"]) {
       const caller = await Caller.come(node, nick, undefined, { service: "contracts" });
       await caller.say("Change my contract");
-      return caller;
-    };
-    const callers = [await waiting("One"), await waiting("Two")];
-    await sue("/v1/agents/ann/state", { state: "not_ready" });
-    for (const { session } of callers) await eva(`/v1/sessions/${session}/pull`, {});
+      const { session } = caller;
+      const offered = async () => (await sue(`/v1/sessions/${session}/events`)).events.find(({ type }) => type === "offered");
+      const { reservation } = await until(`${nick} is offered`, TIMEOUT_MS, offered);
+      await eva(`/v1/offers/${reservation}/accept`, { session });
+    }
+    await eva("/v1/agents/me/state", { state: "not_ready" });
     const page = await person();
     const { chat } = await startChat(page, "contracts");
     await chat.getByRole("button", { name: "Change my contract" }).click();

@@ -95,7 +95,10 @@ fn agent_replay(bytes: &[u8]) {
     let mut presence = DevicePresence::opened(Time(0), &day);
     let wake = day.next_wake(&presence, Time(0)).unwrap_or(Time(u64::MAX / 2));
     let _ = day.effects(wake);
-    assert!(day.decide(&mut presence, &AgentInput::Clock, wake).is_ok(), "the clock is never refused");
+    assert!(
+        day.decide(&mut presence, &AgentInput::Clock, &Center::default(), wake).is_ok(),
+        "the clock is never refused"
+    );
 }
 
 fn journal_rows(bytes: &[u8]) {

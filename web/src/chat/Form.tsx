@@ -8,7 +8,7 @@ import { t } from "../i18n/index.ts";
 import { Store } from "../transport/index.ts";
 import { Button, Field } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
-import { known } from "./host.ts";
+import { known } from "./site/host.ts";
 
 const store = new Store("localStorage", "holdfast.");
 const CONTACT = ["name", "email", "phone"];

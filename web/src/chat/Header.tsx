@@ -7,7 +7,7 @@ import { Avatar, BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, D
 import { isFramed } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
-import { tellSite } from "./host.ts";
+import { tellSite } from "./site/host.ts";
 import { hasSound } from "./sound.ts";
 
 export function Header({ chat, title }: { chat: Chat; title: string }) {

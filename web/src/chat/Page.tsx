@@ -12,7 +12,7 @@ import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";
 import { Form } from "./Form.tsx";
 import { Header } from "./Header.tsx";
-import { isShown, tellSite } from "./host.ts";
+import { isShown, tellSite } from "./site/host.ts";
 
 export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<ServiceShown | null> }) {
   const title = asked.title || displayTitle(asked.service, service?.title);

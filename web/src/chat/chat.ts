@@ -9,8 +9,8 @@ import { ConversationModel, draft, messageText, resetsIdle } from "../conversati
 import { errorText, language, t } from "../i18n/index.ts";
 import { type ConnectionState, CustomerConnection, clock, Problem, Store, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
-import { PageReporter } from "./currentPage.ts";
-import { data, isShown, known, sitePage } from "./host.ts";
+import { PageReporter } from "./site/currentPage.ts";
+import { data, isShown, known, sitePage } from "./site/host.ts";
 import { ring } from "./sound.ts";
 import { type Created, enter, isCreated, renew, reopen, type Visit, Visits } from "./visit.ts";
 import { Idle, Place } from "./waiting.ts";

@@ -8,9 +8,9 @@ import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
 import { asked, isFramed } from "./asked.ts";
 import { Chat } from "./chat.ts";
-import { tellSite } from "./host.ts";
 import { Page } from "./Page.tsx";
 import { describe } from "./service.ts";
+import { tellSite } from "./site/host.ts";
 
 import "../ui/index.tsx";
 import "./chat.css";

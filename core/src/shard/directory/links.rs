@@ -202,19 +202,22 @@ impl Directory {
         let query = HistoryQuery { units, limit: limits::RECENT + 1, cursor: None, items: false };
         let page = self.services.contacts().history(contact, &query).await?;
         let others = page.entries.iter().filter_map(|entry| match entry {
-            HistoryEntry::Conversation { head, .. } => Some(&**head),
+            HistoryEntry::Conversation { head, verified } => Some((&**head, *verified)),
             HistoryEntry::Item(_) => None,
         });
-        let recent: Vec<&Head> =
-            others.filter(|head| head.id != conversation.session).take(limits::RECENT).collect();
+        let recent: Vec<(&Head, bool)> =
+            others.filter(|(head, _)| head.id != conversation.session).take(limits::RECENT).collect();
         if recent
             .get(limits::RECENT - 1)
-            .is_some_and(|head| conversation.started.since(head.started) < PLACEHOLDER_WITHIN)
+            .is_some_and(|(head, _)| conversation.started.since(head.started) < PLACEHOLDER_WITHIN)
         {
             self.log_placeholder(contact.id());
         }
-        let mut earlier = recent.into_iter().filter(|head| head.started <= conversation.started);
-        let previous = earlier.find_map(|head| {
+        // Flows show `previous` to a verified customer, and an unverified conversation may be someone else's.
+        let mut earlier = recent
+            .into_iter()
+            .filter(|(head, verified)| head.started <= conversation.started && (*verified || !link.verified));
+        let previous = earlier.find_map(|(head, _)| {
             Some(Previous { session: head.id, agent: self.last_human(head)?, at: head.started })
         });
         Ok(Identification {

@@ -3103,7 +3103,7 @@ function dp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 		});
 	}
 }
-// src/chat/currentPage.ts
+// src/chat/site/currentPage.ts
 var fp = 5e3, pp = 100, mp = class {
 	constructor(e) {
 		q(this, "store", void 0), q(this, "key", `page.${Y.service}`), q(this, "timer", void 0), this.store = e;

@@ -123,6 +123,22 @@ fn previous_is_the_latest_served_conversation_of_the_unit() {
 }
 
 #[test]
+fn a_verified_customer_learns_nothing_of_someone_who_typed_the_same_address() {
+    live(async {
+        let owner = Owner::new().await;
+        let signed = [Identifier::identity("shop", "7"), email("a")];
+        let contact = owner.visit(1, &signed).await.contact;
+        assert_eq!(owner.visit(2, &[email("a")]).await.contact, contact);
+        owner.node.serve("ann", session(2)).await;
+        let reader = owner.node.router.contacts();
+        eventually(async || reader.head(session(2)).await.unwrap().filter(|head| !head.agents.is_empty()))
+            .await;
+        assert!(owner.visit(3, &[email("a")]).await.previous.is_some());
+        assert_eq!(owner.visit(4, &signed).await.previous, None);
+    });
+}
+
+#[test]
 fn a_flow_changes_tags_once_and_only_through_a_verified_link() {
     live(async {
         let owner = Owner::new().await;

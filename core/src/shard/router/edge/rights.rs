@@ -76,7 +76,15 @@ impl PeerRights {
                 page.events.iter_mut().for_each(|event| self.redact(event));
                 Response::Page(page)
             }
-            other => other,
+            Response::Receipt(_)
+            | Response::Agent(_)
+            | Response::Position(..)
+            | Response::WaitReport(_)
+            | Response::Queues(_)
+            | Response::Contact(_)
+            | Response::Yes
+            | Response::Overview(_)
+            | Response::Reopened { .. } => response,
         }
     }
 

@@ -1,8 +1,8 @@
 /** Reports the site's current page as the userdata `customer.page`, for a service with `track_page`. */
 
-import { call, type Store, uid } from "../transport/index.ts";
-import { asked } from "./asked.ts";
-import type { Created } from "./visit.ts";
+import { call, type Store, uid } from "../../transport/index.ts";
+import { asked } from "../asked.ts";
+import type { Created } from "../visit.ts";
 
 const INTERVAL_MS = 5000;
 const REPORTS_MAX = 100;

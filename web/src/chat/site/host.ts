@@ -4,7 +4,7 @@
  */
 
 import { signal } from "@preact/signals";
-import { asked, isFramed } from "./asked.ts";
+import { asked, isFramed } from "../asked.ts";
 
 /** What a site tells by `Holdfast.identify` and `Holdfast.set`. */
 export interface Known {
