@@ -1,10 +1,10 @@
-import { $ as e, B as t, Dt as n, En as r, Et as i, Gn as a, H as o, Ht as s, In as c, Jt as l, K as u, L as d, Ln as f, Mn as p, N as m, Nn as h, P as g, Qt as _, Rn as v, Rt as y, S as ee, Un as te, Ut as b, Vn as x, Vt as S, W as ne, Wn as C, Wt as w, Y as re, Z as T, _n as ie, _t as ae, a as oe, an as se, b as ce, cn as E, en as le, et as ue, f as de, fn as D, hn as et, ht as tt, i as nt, jn as rt, kn as O, l as it, lt as k, m as A, mt as at, n as j, nn as M, o as ot, on as st, p as ct, qt as N, s as lt, t as P, tn as ut, u as dt, v as F, x as en, xn as I, xt as L, y as tn, z as nn, zn as rn, zt as R } from "./shared.js";
-import { a as an, c as z, d as on, f as B, i as sn, l as cn, m as V, n as ln, o as H, p as un, r as dn, s as er, t as tr, u as nr } from "./board.js";
+import { $ as e, B as t, Dt as n, En as r, Et as i, Ft as a, Gn as o, H as s, Ht as c, In as l, Jt as u, K as d, L as f, Ln as p, Mn as m, N as h, Nn as g, P as _, Qt as ee, Rn as v, Rt as y, S as te, Un as ne, Ut as b, Vn as x, Vt as S, W as re, Wn as C, Wt as w, Y as ie, Z as T, _n as ae, _t as oe, a as se, an as ce, b as le, cn as E, en as ue, et as de, f as et, fn as D, hn as tt, ht as nt, i as rt, jn as it, kn as O, l as at, lt as k, m as A, mt as ot, n as j, nn as M, o as st, on as ct, p as lt, qt as N, s as ut, t as P, tn as dt, u as en, v as F, x as tn, xn as I, xt as L, y as nn, z as rn, zn as an, zt as R } from "./shared.js";
+import { a as on, c as z, d as sn, f as B, i as cn, l as ln, m as V, n as un, o as H, p as dn, r as er, s as tr, t as nr, u as rr } from "./board.js";
 // src/watch/board/Routing.tsx
-var rr = 3e3;
-function ir({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: i } = nn(() => _("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(F.value / rr)), { value: a } = r, o = i.value ? d(i.value) : "";
-	return y(re, {
+var ir = 3e3;
+function ar({ session: e, name: t, onClose: n }) {
+	let { data: r, problem: i } = rn(() => ee("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(F.value / ir)), { value: a } = r, o = i.value ? f(i.value) : "";
+	return y(ie, {
 		title: V("routing.title", { name: O(t) }),
 		error: o,
 		onClose: n,
@@ -13,20 +13,20 @@ function ir({ session: e, name: t, onClose: n }) {
 				class: "soft",
 				children: V("board.waits")
 			}),
-			a?.waiting && y(ar, { wait: a.waiting }),
+			a?.waiting && y(or, { wait: a.waiting }),
 			a && a.decisions.length > 0 && y("section", {
 				class: "routing",
-				children: [y("h3", { children: V("routing.whyAgent") }), a.decisions.toReversed().map((e) => y(or, { decision: e }, e.seq))]
+				children: [y("h3", { children: V("routing.whyAgent") }), a.decisions.toReversed().map((e) => y(sr, { decision: e }, e.seq))]
 			}),
 			a && !a.waiting && a.decisions.length === 0 && y("p", { children: V("routing.none") })
 		]
 	});
 }
 var U = ({ queue: e, skills: t }) => {
-	let n = l(t);
+	let n = u(t);
 	return O(n ? `${w(e)} (${n})` : w(e));
 };
-function ar({ wait: e }) {
+function or({ wait: e }) {
 	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
 	return y("section", {
 		class: "routing",
@@ -73,8 +73,8 @@ function ar({ wait: e }) {
 		]
 	});
 }
-function or({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = l(a?.levels), u = a?.tier ? [
+function sr({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = u(a?.levels), l = a?.tier ? [
 		V("routing.chosen", {
 			count: a.eligible,
 			idle: I(a.idle_s)
@@ -101,11 +101,11 @@ function or({ decision: e }) {
 					children: [
 						V(`outcome.${i}`),
 						", ",
-						ie(Date.parse(t))
+						ae(Date.parse(t))
 					]
 				})]
 			}),
-			y("p", { children: u.filter(Boolean).join(" ") }),
+			y("p", { children: l.filter(Boolean).join(" ") }),
 			s.map((e) => y("p", {
 				class: "soft",
 				children: V("routing.skipped", {
@@ -117,20 +117,20 @@ function or({ decision: e }) {
 	});
 }
 // src/watch/Asks.tsx
-function sr({ supervisor: e }) {
+function cr({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? y(ir, {
+	return t ? t.what === "routing" ? y(ar, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? y(lr, {
+	}) : t.what === "hand" ? y(ur, {
 		asks: t,
 		supervisor: e
-	}, t.session) : y(ur, {
+	}, t.session) : y(dr, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function cr() {
+function lr() {
 	let e = S.value?.queues ?? [], t = S.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
@@ -143,15 +143,15 @@ function cr() {
 		group: V("hand.colleague")
 	}))];
 }
-function lr({ asks: { session: t, name: n }, supervisor: r }) {
-	let i = p(""), a = p(""), s = cr(), c = () => r.dialog.value = null, l = (e) => {
-		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), o = ne(s, i);
-		if (!o) {
+function ur({ asks: { session: t, name: n }, supervisor: r }) {
+	let i = m(""), a = m(""), o = lr(), c = () => r.dialog.value = null, l = (e) => {
+		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), s = re(o, i);
+		if (!s) {
 			a.value = V("hand.unknown", { name: O(i) });
 			return;
 		}
-		let [l = "", u = ""] = o.value.split(/ (.*)/s);
-		c(), r.transfer(t, l === "agent" ? { agent: u } : { queue: u }, o.label, String(n.get("word") ?? "").trim());
+		let [l = "", u = ""] = s.value.split(/ (.*)/s);
+		c(), r.transfer(t, l === "agent" ? { agent: u } : { queue: u }, s.label, String(n.get("word") ?? "").trim());
 	}, u = V("hand.title", { name: O(n) });
 	return y(T, {
 		label: u,
@@ -163,17 +163,17 @@ function lr({ asks: { session: t, name: n }, supervisor: r }) {
 			},
 			children: [
 				y("h2", { children: u }),
-				y(o, {
+				y(s, {
 					name: "target",
 					label: V("hand.to"),
-					choices: s,
+					choices: o,
 					text: i.value,
 					onText: (e) => {
 						i.value = e, a.value = "";
 					},
 					trouble: a.value
 				}),
-				y(ue, {
+				y(de, {
 					label: V("hand.note"),
 					name: "word",
 					lines: 2
@@ -193,7 +193,7 @@ function lr({ asks: { session: t, name: n }, supervisor: r }) {
 		})
 	});
 }
-function ur({ asks: { session: t, name: n }, supervisor: r }) {
+function dr({ asks: { session: t, name: n }, supervisor: r }) {
 	let i = () => r.dialog.value = null, a = V("close.title", { name: O(n) });
 	return y(T, {
 		label: a,
@@ -223,7 +223,7 @@ function ur({ asks: { session: t, name: n }, supervisor: r }) {
 }
 // src/watch/board/Agents.tsx
 function W({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...nr(e)].filter(([, e]) => e.length > 0);
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...rr(e)].filter(([, e]) => e.length > 0);
 	return y("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
@@ -248,7 +248,7 @@ function W({ agents: e, supervisor: t }) {
 					y("span", { children: n.length })
 				] }), y("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => y(dr, {
+					children: n.map((n) => y(ei, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -258,8 +258,8 @@ function W({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function dr({ row: t, group: n, supervisor: r }) {
-	let { agent: i, nick: a, busy: o, capacity: c, reason: d, since: f } = t, p = r.followed.value.includes(i), m = O(a), h = on(t), g = t.state === "ready" ? "not_ready" : "ready", _ = l(t.skills);
+function ei({ row: t, group: n, supervisor: r }) {
+	let { agent: i, nick: a, busy: o, capacity: s, reason: l, since: f } = t, p = r.followed.value.includes(i), m = O(a), h = sn(t), g = t.state === "ready" ? "not_ready" : "ready", _ = u(t.skills);
 	return y("li", { children: [
 		y("button", {
 			type: "button",
@@ -271,7 +271,7 @@ function dr({ row: t, group: n, supervisor: r }) {
 				class: "cut",
 				dir: "auto",
 				children: a
-			}), y(at, { size: "small" })]
+			}), y(ot, { size: "small" })]
 		}),
 		n === "look" && y("span", {
 			class: "soft cut grow",
@@ -279,11 +279,11 @@ function dr({ row: t, group: n, supervisor: r }) {
 		}),
 		n === "away" && y("span", {
 			class: "soft cut grow",
-			children: d === "no_answer" ? V("agents.noAnswer") : d
+			children: l === "no_answer" ? V("agents.noAnswer") : l
 		}),
 		n === "away" && h === 0 ? y("span", {
 			class: "end soft",
-			children: f ? I(tn(f)) : ""
+			children: f ? I(nn(f)) : ""
 		}) : y("button", {
 			type: "button",
 			class: "load end",
@@ -291,13 +291,13 @@ function dr({ row: t, group: n, supervisor: r }) {
 			onClick: () => P({ agent: i }),
 			children: [y("span", {
 				class: "full",
-				style: { "--t": c ? Math.min(1, h / c) : 1 }
+				style: { "--t": s ? Math.min(1, h / s) : 1 }
 			}), V("agents.load", {
 				busy: h,
-				capacity: c
+				capacity: s
 			})]
 		}),
-		n !== "look" && s() && y(u, {
+		n !== "look" && c() && y(d, {
 			label: V("agents.actions", { name: m }),
 			icon: L,
 			children: [_ && y("p", {
@@ -312,7 +312,7 @@ function dr({ row: t, group: n, supervisor: r }) {
 	] });
 }
 // src/watch/board/Overdue.tsx
-function ei({ board: t }) {
+function ti({ board: t }) {
 	let n = B(t).filter(({ overdue: e }) => e).length;
 	return y("div", {
 		role: "alert",
@@ -334,7 +334,7 @@ function ei({ board: t }) {
 	});
 }
 // src/watch/board/still.ts
-function ti(e, t, n) {
+function ni(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -348,9 +348,9 @@ function ti(e, t, n) {
 	}))];
 }
 function G(e, t, n = "") {
-	let r = p(!1), i = x(e), a = x(n), o = a.current === n;
+	let r = m(!1), i = x(e), a = x(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? ni(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -372,7 +372,7 @@ function G(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var K = 50, ni = [
+var K = 50, ri = [
 	"",
 	"late",
 	"overdue",
@@ -380,8 +380,8 @@ var K = 50, ni = [
 	"open",
 	"after"
 ];
-function ri({ supervisor: t, board: n }) {
-	let r = p(K), i = j.value, a = cn(B(n), i, {
+function ii({ supervisor: t, board: n }) {
+	let r = m(K), i = j.value, a = ln(B(n), i, {
 		late: F.value - H.value * 1e3,
 		unitOf: (e) => S.value?.services.find((t) => t.service === e)?.unit ?? "",
 		nameOf: R
@@ -408,7 +408,7 @@ function ri({ supervisor: t, board: n }) {
 					] })
 				]
 			}),
-			y(ii, { board: n }),
+			y(ai, { board: n }),
 			o.length === 0 ? y("p", {
 				class: "none",
 				children: [
@@ -441,7 +441,7 @@ function ri({ supervisor: t, board: n }) {
 						class: "unseen",
 						children: V(`people.${e}`)
 					})
-				}, e)) }) }), y("tbody", { children: o.slice(0, r.value).map(({ row: e, gone: n }) => y(oi, {
+				}, e)) }) }), y("tbody", { children: o.slice(0, r.value).map(({ row: e, gone: n }) => y(si, {
 					row: e,
 					gone: n,
 					supervisor: t
@@ -457,7 +457,7 @@ function ri({ supervisor: t, board: n }) {
 		]
 	});
 }
-function ii({ board: e }) {
+function ai({ board: e }) {
 	let t = (e) => e === "late" ? V("people.late", { time: I(H.value) }) : V(e ? `people.${e}` : "people.all"), n = S.value?.services ?? [];
 	return y("div", {
 		class: "filters",
@@ -478,7 +478,7 @@ function ii({ board: e }) {
 			y(q, {
 				name: "state",
 				label: V("people.state"),
-				all: ni.map((e) => [e, t(e)])
+				all: ri.map((e) => [e, t(e)])
 			}),
 			y(q, {
 				name: "queue",
@@ -512,11 +512,11 @@ function q({ name: e, label: t, all: n }) {
 		}, e))
 	});
 }
-function ai({ state: e, queue: t, agent: n }) {
+function oi({ state: e, queue: t, agent: n }) {
 	return e === "waiting" ? V("people.inLine", { queue: O(w(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: O(R(n)) }) : V("people.alone");
 }
-function oi({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: a, state: o, since: s } = e, c = i || V("people.customer"), l = o === "waiting" ? z(s) : null, u = l?.seconds ?? (F.value - Date.parse(s)) / 1e3;
+function si({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: o, state: s, since: c } = e, l = i || V("people.customer"), u = s === "waiting" ? z(c) : null, d = u?.seconds ?? (F.value - Date.parse(c)) / 1e3;
 	return y("tr", {
 		class: t ? "gone" : "",
 		children: [
@@ -526,10 +526,10 @@ function oi({ row: e, gone: t, supervisor: n }) {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: O(c) }),
+					title: V("act.lookAt", { name: O(l) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
-					children: c
+					children: l
 				})
 			}),
 			y("td", {
@@ -537,28 +537,36 @@ function oi({ row: e, gone: t, supervisor: n }) {
 				children: [y("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: N(a)
-				}), !t && y(si, {
+					children: N(o)
+				}), !t && y(ci, {
 					row: e,
-					name: c,
+					name: l,
 					supervisor: n
 				})]
 			}),
 			y("td", {
 				class: "cut",
-				children: [e.overdue && !t && y("span", {
-					class: "overdue",
-					children: [V("people.overdue"), " · "]
-				}), t ? V("people.gone") : ai(e)]
+				title: e.overdue ? V("people.overdue") : void 0,
+				children: [
+					e.overdue && !t && y(a, {
+						size: "small",
+						class: "overdue"
+					}),
+					e.overdue && !t && y("span", {
+						class: "unseen",
+						children: V("people.overdue")
+					}),
+					t ? V("people.gone") : oi(e)
+				]
 			}),
 			y("td", {
-				class: `n time ${l?.heat ?? ""}`,
-				children: t ? "–" : I(u)
+				class: `n time ${u?.heat ?? ""}`,
+				children: t ? "–" : I(d)
 			})
 		]
 	});
 }
-function si({ row: { session: t, state: n, agent: r }, name: i, supervisor: a }) {
+function ci({ row: { session: t, state: n, agent: r }, name: i, supervisor: a }) {
 	let { take: o } = a, s = o.wanted.value.has(t);
 	return y("span", {
 		class: "acts",
@@ -597,8 +605,8 @@ function si({ row: { session: t, state: n, agent: r }, name: i, supervisor: a })
 	});
 }
 // src/watch/board/Queues.tsx
-function ci({ queues: e, trend: t }) {
-	let { list: n, hands: r } = G(un(e), ({ queue: e }) => e);
+function li({ queues: e, trend: t }) {
+	let { list: n, hands: r } = G(dn(e), ({ queue: e }) => e);
 	return y("section", {
 		class: "card",
 		"aria-labelledby": "queues",
@@ -653,14 +661,14 @@ function ci({ queues: e, trend: t }) {
 					class: "n",
 					children: V("queues.staffed")
 				})
-			] }) }), y("tbody", { children: n.map(({ row: e }) => y(li, {
+			] }) }), y("tbody", { children: n.map(({ row: e }) => y(ui, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function li({ row: e, trend: t }) {
+function ui({ row: e, trend: t }) {
 	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = z(i), c = w(n), l = j.value.queue === n;
 	return y("tr", {
 		class: s.heat,
@@ -694,7 +702,7 @@ function li({ row: e, trend: t }) {
 			}),
 			y("td", {
 				class: "hour",
-				children: y(di, { counts: sn(t, n, F.value) })
+				children: y(ea, { counts: cn(t, n, F.value) })
 			}),
 			y("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
@@ -707,21 +715,21 @@ function li({ row: e, trend: t }) {
 		]
 	});
 }
-var J = 110, ui = 20;
-function di({ counts: e }) {
+var J = 110, di = 20;
+function ea({ counts: e }) {
 	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = J / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
 	return y("svg", {
 		class: "spark",
-		viewBox: `0 0 ${J} ${ui}`,
+		viewBox: `0 0 ${J} ${di}`,
 		role: "img",
 		"aria-label": V("queues.hourIs", { most: t }),
 		children: y("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ea({ chat: t, socket: i, name: a }) {
-	let o = t.summary.value.mode === "open", s = p("all"), c = o ? s.value : "staff", l = O(a);
-	return y(g, {
+function ta({ chat: t, socket: i, name: a }) {
+	let o = t.summary.value.mode === "open", s = m("all"), c = o ? s.value : "staff", l = O(a);
+	return y(_, {
 		class: c === "staff" ? "whispers" : "",
 		draft: t.draft(c),
 		label: c === "staff" ? V("write.coach", { name: l }) : r("write.label"),
@@ -746,7 +754,7 @@ function ea({ chat: t, socket: i, name: a }) {
 					checked: c === e,
 					onChange: () => s.value = e
 				}),
-				e === "staff" && y(tt, { size: "small" }),
+				e === "staff" && y(nt, { size: "small" }),
 				y("span", {
 					class: "cut",
 					children: e === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: l })
@@ -763,15 +771,15 @@ function ea({ chat: t, socket: i, name: a }) {
 	}, c);
 }
 // src/watch/monitored/ChatCard.tsx
-var ta = [
+var na = [
 	"unseen",
 	"coach",
 	"open"
-], na = {
+], ra = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ra({ chat: n, supervisor: r }) {
+function ia({ chat: n, supervisor: r }) {
 	let { model: i } = n, a = n.summary.value, o = a.nick || V("people.customer"), s = z(a.waitingSince), c = i.events.value.length === 0, l = a.queue ? w(a.queue) : a.service && N(a.service), u = a.agent === r.me;
 	return y("article", {
 		class: "seat",
@@ -795,7 +803,7 @@ function ra({ chat: n, supervisor: r }) {
 						title: V("seat.waits", { time: I(s.seconds) }),
 						children: I(s.seconds)
 					}),
-					!a.isClosed && !c && y(aa, {
+					!a.isClosed && !c && y(oa, {
 						chat: n,
 						name: o,
 						supervisor: r
@@ -809,16 +817,16 @@ function ra({ chat: n, supervisor: r }) {
 					})
 				]
 			}),
-			y(ce, {
+			y(le, {
 				model: i,
-				describe: oe,
-				author: nt,
-				whisper: (e, t) => lt(e.event, t),
-				original: ot,
-				children: [y(en, { model: i }), y(ee, {
+				describe: se,
+				author: rt,
+				whisper: (e, t) => ut(e.event, t),
+				original: st,
+				children: [y(tn, { model: i }), y(te, {
 					model: i,
 					explain: t,
-					describeWrite: ({ frame: e }) => V(na[e.op] ?? "seat.more"),
+					describeWrite: ({ frame: e }) => V(ra[e.op] ?? "seat.more"),
 					onEdit: (e, { frame: t }) => {
 						let r = n.draft(t.audience === "staff" ? "staff" : "all");
 						r.value = r.value ? `${e}
@@ -839,10 +847,10 @@ ${r.value}` : e;
 						children: V("seat.desk")
 					})
 				]
-			}) : y(ia, {
+			}) : y(aa, {
 				chat: n,
 				supervisor: r
-			}), (a.mode === "coach" || a.mode === "open") && y(ea, {
+			}), (a.mode === "coach" || a.mode === "open") && y(ta, {
 				chat: n,
 				socket: r.socket,
 				name: o
@@ -850,14 +858,14 @@ ${r.value}` : e;
 		]
 	});
 }
-function ia({ chat: e, supervisor: t }) {
+function aa({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
 	return y("fieldset", {
 		class: "switch",
 		children: [y("legend", {
 			class: "unseen",
 			children: V("seat.part")
-		}), ta.map((r) => y("label", { children: [y("input", {
+		}), na.map((r) => y("label", { children: [y("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
@@ -865,9 +873,9 @@ function ia({ chat: e, supervisor: t }) {
 		}), V(`seat.${r}`)] }, r))]
 	});
 }
-function aa({ chat: { session: t, summary: n }, name: r, supervisor: i }) {
+function oa({ chat: { session: t, summary: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(t);
-	return y(u, {
+	return y(d, {
 		label: V("seat.more"),
 		icon: L,
 		children: [
@@ -908,7 +916,7 @@ function aa({ chat: { session: t, summary: n }, name: r, supervisor: i }) {
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function oa({ supervisor: t }) {
+function sa({ supervisor: t }) {
 	let n = t.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = t.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
 	return y("section", {
 		class: "seats",
@@ -933,7 +941,7 @@ function oa({ supervisor: t }) {
 			})
 		] }), y("div", {
 			class: "grid",
-			children: [n.map((e) => y(ra, {
+			children: [n.map((e) => y(ia, {
 				chat: e,
 				supervisor: t
 			}, e.session)), i.map((e) => y("p", {
@@ -955,12 +963,12 @@ var Y = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, sa = {
+}, ca = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function ca(e, t, n) {
+function la(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -975,7 +983,7 @@ function ca(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: sa[String(s)] ?? "open"
+				mode: ca[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1029,12 +1037,12 @@ var X = class {
 		E(this, "session", void 0), E(this, "model", void 0), E(this, "summary", void 0), E(this, "followed", void 0), E(this, "store", void 0), E(this, "next", Y), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = ca(this.next, e, r);
+				this.next = la(this.next, e, r);
 			}
-		}), this.summary = c(() => this.model.events.value.length ? this.next : Y);
+		}), this.summary = l(() => this.model.events.value.length ? this.next : Y);
 	}
 	draft(e) {
-		return m(this.store, `session.${this.session}.draft.${e}`);
+		return h(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1051,7 +1059,7 @@ var X = class {
 			}[e]
 		});
 	}
-}, la = 3e4, ua = class {
+}, ua = 3e4, da = class {
 	constructor(e) {
 		E(this, "own", v(null)), E(this, "wanted", v(new Set())), E(this, "supervisor", void 0), E(this, "before", null), this.supervisor = e;
 	}
@@ -1060,7 +1068,7 @@ var X = class {
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (s() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (c() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
 		await this.supervisor.report(V("take.done"), async () => {
@@ -1088,11 +1096,11 @@ var X = class {
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), la);
+			setTimeout(() => this.givesUp(e), ua);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !s() && this.answer(t);
+		e && (this.own.value = e), t && !c() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1132,17 +1140,17 @@ var X = class {
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, Z = 200, Q = new se("sessionStorage", "holdfast.watch."), da = class {
+}, Z = 200, Q = new ce("sessionStorage", "holdfast.watch."), eo = class {
 	constructor(e) {
-		E(this, "socket", void 0), E(this, "board", v(null)), E(this, "chats", v([])), E(this, "followed", v(Q.get("followed") ?? [])), E(this, "feedback", v(null)), E(this, "dialog", v(null)), E(this, "trends", new dn(Q)), E(this, "take", void 0), E(this, "me", void 0), E(this, "isUnsupported", v(!1)), E(this, "stopTrends", () => {}), E(this, "boardRequestId", ""), E(this, "followRequests", new Map()), this.me = e.agent, this.socket = new it(e, {
+		E(this, "socket", void 0), E(this, "board", v(null)), E(this, "chats", v([])), E(this, "followed", v(Q.get("followed") ?? [])), E(this, "feedback", v(null)), E(this, "dialog", v(null)), E(this, "trends", new er(Q)), E(this, "take", void 0), E(this, "me", void 0), E(this, "isUnsupported", v(!1)), E(this, "stopTrends", () => {}), E(this, "boardRequestId", ""), E(this, "followRequests", new Map()), this.me = e.agent, this.socket = new at(e, {
 			store: Q,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new ua(this);
+		}), this.take = new da(this);
 	}
 	start() {
-		let e = c(() => Math.floor(F.value / 6e4));
-		this.stopTrends = f(() => {
+		let e = l(() => Math.floor(F.value / 6e4));
+		this.stopTrends = p(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Q.get("seats") ?? []) this.monitor(e);
@@ -1159,7 +1167,7 @@ var X = class {
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = f(() => {
+		let n = p(() => {
 			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
 		});
 	}
@@ -1247,7 +1255,7 @@ var X = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof st)) throw e;
+			if (!(e instanceof ct)) throw e;
 			this.feedback.value = {
 				text: t(e.details),
 				isError: !0
@@ -1301,55 +1309,55 @@ var X = class {
 		this.followed.value = e, Q.set("followed", e);
 	}
 };
-function eo({ who: e }) {
-	let t = rn(() => new da(e), []);
-	te(() => (t.start(), () => t.stop()), []);
+function to({ who: e }) {
+	let t = an(() => new eo(e), []);
+	ne(() => (t.start(), () => t.stop()), []);
 	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return y(de, {
+	return y(et, {
 		page: "watch",
 		socket: t.socket,
-		status: y(ao, { supervisor: t }),
+		status: y(oo, { supervisor: t }),
 		children: [y("main", {
 			class: `page ${r ? "watching" : ""}`,
 			children: [
 				y("header", { children: [
 					y("h1", { children: V("title") }),
-					y(no, {}),
 					y(ro, {}),
+					y(io, {}),
 					y("span", { class: "grow" }),
 					y("a", {
 						class: "button bare low",
 						href: function() {
 							let e = j.value.unit;
-							return `${ct("watch/wall")}?${new URLSearchParams({
+							return `${lt("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(H.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [y(ae, {}), V("wall.open")]
+						children: [y(oe, {}), V("wall.open")]
 					})
 				] }),
-				y(io, { supervisor: t }),
-				le.value ? n ? y(to, {
+				y(ao, { supervisor: t }),
+				ue.value ? n ? y(no, {
 					supervisor: t,
 					board: n
-				}) : y(oo, { isOld: t.isUnsupported.value }) : y(so, {})
+				}) : y(so, { isOld: t.isUnsupported.value }) : y(co, {})
 			]
-		}), y(sr, { supervisor: t })]
+		}), y(cr, { supervisor: t })]
 	});
 }
-function to({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = tr(t, j.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+function no({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = nr(t, j.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
 	return y(C, { children: [
 		t.partial && y("p", {
 			class: "notice",
 			role: "status",
 			children: V("board.partial")
 		}),
-		y(ei, { board: t }),
-		y(ln, {
+		y(ti, { board: t }),
+		y(un, {
 			board: r,
 			trend: n
 		}),
@@ -1358,11 +1366,11 @@ function to({ supervisor: e, board: t }) {
 			children: [y("div", {
 				class: "stack",
 				children: [
-					y(ci, {
+					y(li, {
 						queues: r.queues,
 						trend: n
 					}),
-					y(ri, {
+					y(ii, {
 						supervisor: e,
 						board: t
 					}),
@@ -1371,14 +1379,14 @@ function to({ supervisor: e, board: t }) {
 						supervisor: e
 					})
 				]
-			}), i ? y(oa, { supervisor: e }) : y(W, {
+			}), i ? y(sa, { supervisor: e }) : y(W, {
 				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function no() {
+function ro() {
 	let e = S.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = V("filter.unit");
@@ -1397,15 +1405,15 @@ function no() {
 		}, e))]
 	});
 }
-function ro() {
-	let e = V("filter.limit"), t = [...new Set([...an, H.value])].sort((e, t) => e - t);
+function io() {
+	let e = V("filter.limit"), t = [...new Set([...on, H.value])].sort((e, t) => e - t);
 	return y("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: H.value,
 		onChange: ({ currentTarget: e }) => {
-			er(Number(e.value)), P({ limit: "" });
+			tr(Number(e.value)), P({ limit: "" });
 		},
 		children: t.map((e) => y("option", {
 			value: e,
@@ -1413,11 +1421,11 @@ function ro() {
 		}, e))
 	});
 }
-function io({ supervisor: t }) {
-	let n = t.feedback.value, r = p(0);
-	return h(() => {
+function ao({ supervisor: t }) {
+	let n = t.feedback.value, r = m(0);
+	return g(() => {
 		t.feedback.value && (r.value = F.peek());
-	}), h(() => {
+	}), g(() => {
 		F.value - r.value > 8e3 && t.feedback.peek()?.isError === !1 && (t.feedback.value = null);
 	}), y("div", {
 		role: n?.isError ? "alert" : "status",
@@ -1434,15 +1442,15 @@ function io({ supervisor: t }) {
 		})] })
 	});
 }
-function ao({ supervisor: e }) {
+function oo({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
 	return y("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
 }
-var oo = ({ isOld: e }) => y("p", {
+var so = ({ isOld: e }) => y("p", {
 	class: "empty",
 	role: "status",
 	children: V(e ? "board.old" : "board.waits")
-}), so = () => y("div", {
+}), co = () => y("div", {
 	class: "empty",
 	children: [
 		y("h2", { children: V("need.supervisor") }),
@@ -1453,11 +1461,11 @@ var oo = ({ isOld: e }) => y("p", {
 		})
 	]
 }), $ = document.getElementById("page");
-await rt(navigator.languages, et), $ && a(y(
+await it(navigator.languages, tt), $ && o(y(
 	// src/watch/Watch.tsx
 	function() {
-		let e = ut.value;
-		return e ? y(eo, { who: e }, e.agent) : y(dt, {});
+		let e = dt.value;
+		return e ? y(to, { who: e }, e.agent) : y(en, {});
 	},
 	{}
 ), $);

@@ -6,7 +6,7 @@ import { duration, isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { Button, SearchIcon } from "../../ui/index.tsx";
+import { Button, SearchIcon, WarningIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
 import { choose, type Person, people } from "./board.ts";
@@ -160,8 +160,9 @@ function Row({ row, gone, supervisor }: { row: Person; gone: boolean; supervisor
         </span>
         {!gone && <Acts row={row} name={name} supervisor={supervisor} />}
       </td>
-      <td class="cut">
-        {row.overdue && !gone && <span class="overdue">{tWatch("people.overdue")} · </span>}
+      <td class="cut" title={row.overdue ? tWatch("people.overdue") : undefined}>
+        {row.overdue && !gone && <WarningIcon size="small" class="overdue" />}
+        {row.overdue && !gone && <span class="unseen">{tWatch("people.overdue")}</span>}
         {gone ? tWatch("people.gone") : where(row)}
       </td>
       <td class={`n time ${wait?.heat ?? ""}`}>{gone ? "–" : duration(seconds)}</td>
