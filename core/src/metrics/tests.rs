@@ -15,6 +15,7 @@ fn every_declared_metric_is_scraped() {
     shard().queue_waiting.with_label_values(&["support"]).set(2);
     shard().outside_seconds.with_label_values(&["crm", "ok"]).observe(0.2);
     shard().flow_steps.with_label_values(&["support", "hello"]).inc();
+    shard().consults_total.with_label_values(&["consult", "accepted"]).inc();
     listeners().open.with_label_values(&["public"]).set(1);
     listeners().accepted.with_label_values(&["public"]).inc();
     listeners().tls_failures.with_label_values(&["public"]).inc();

@@ -89,7 +89,10 @@ const TESTS = {
   },
 
   async "a framed conversation shows its own offer and messages only"(person, sue) {
-    const [mine, other] = [await Caller.come(node, "Leyla", "My parcel", { service: "sales" }), await Caller.come(node, "Omar", "My bill", { service: "sales" })];
+    const [mine, other] = [
+      await Caller.come(node, "Leyla", "My parcel", { service: "sales" }),
+      await Caller.come(node, "Omar", "My bill", { service: "sales" }),
+    ];
     const page = await person();
     page.setDefaultTimeout(TIMEOUT_MS);
     await page.goto(`${origin}/crm/${mine.session}`);

@@ -37,7 +37,10 @@ async function story(person) {
   const sue = new DeskUser(await person(), "Sue");
   const { page } = sue;
   await sue.signIn(`${node.staff}/watch`, "sue", "holdfast-demo", { ready: false });
-  const customer = await Caller.come(node, "Leyla", "My bill", { service: "billing", contact: { name: "Leyla Demir", phone: "+49 30 1234567" } });
+  const customer = await Caller.come(node, "Leyla", "My bill", {
+    service: "billing",
+    contact: { name: "Leyla Demir", phone: "+49 30 1234567" },
+  });
   const act = async (name) => {
     const row = page.locator(".waits tr", { hasText: "Leyla" });
     await row.hover();
@@ -60,7 +63,10 @@ async function story(person) {
   await ann.accept();
   await page.locator(".waits tr", { hasText: /With .?Ann/ }).waitFor();
   await act("Why?");
-  await sue.dialog().getByText(/^Accepted/).waitFor();
+  await sue
+    .dialog()
+    .getByText(/^Accepted/)
+    .waitFor();
   assert.match(await sue.dialog().textContent(), /Why this agent.*Ann.*Billing 4.*Skipped .?Ben/);
   await look(page, "center-why-agent");
   await page.keyboard.press("Escape");
@@ -82,7 +88,10 @@ async function story(person) {
   await page.getByRole("list", { name: "Contacts" }).getByText("Leyla Demir").waitFor();
   await look(page, "center-history");
   await page.getByRole("list", { name: "Contacts" }).getByRole("button").click();
-  await sue.dialog().getByRole("button", { name: /Sales|Billing/ }).click();
+  await sue
+    .dialog()
+    .getByRole("button", { name: /Sales|Billing/ })
+    .click();
   await page.locator(".sheet").getByText("Sue here").waitFor();
   await sue.button("Contact").click();
   await sue.dialog().getByText("+49301234567").waitFor();
