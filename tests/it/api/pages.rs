@@ -28,7 +28,10 @@ async fn a_page_learns_what_there_is_to_choose_from() {
     let choices = ann.ask("GET", "/v1/choices").send().await.good();
     assert_eq!(choices["units"], json!([{"unit": "demo", "title": "Demo"}]));
     assert_eq!(choices["reasons"], json!(["break", "lunch"]));
-    assert_eq!(choices["queues"][1], json!({"queue": "support", "title": "support", "unit": "demo"}));
+    assert_eq!(
+        choices["queues"][1],
+        json!({"queue": "support", "title": "support", "unit": "demo", "pull": false})
+    );
     assert_eq!(choices["services"][1]["title"], "Help");
     assert_eq!(choices["agents"][0]["nick"], "Ann");
     assert!(!choices.to_string().contains("other"), "{choices}");

@@ -73,7 +73,7 @@ async fn a_day_gives_the_same_results_however_it_was_saved() {
     assert_eq!(results(&customers), ["answered 0 agent-1", "answered 2250 agent-1"]);
 }
 
-/// `HOLDFAST_TEST_REPLAY_CSV` may name the results of another simulator for 8 agents, in the columns of [`DAY`].
+/// `REPLAY_CSV` may name the results of another simulator for 8 agents, in the columns of [`DAY`].
 #[tokio::test]
 async fn the_results_agree_with_a_first_come_first_served_queue() {
     let (mut free_at, mut day) = ([0_u64; 8], DAY.lines().next().unwrap().to_owned());
@@ -90,8 +90,7 @@ async fn the_results_agree_with_a_first_come_first_served_queue() {
         day += &format!("\n{id},{arrives},{handle},{patience},{result}");
     }
     assert!(day.contains("abandoned"));
-    let outside =
-        std::env::var_os("HOLDFAST_TEST_REPLAY_CSV").map(|file| std::fs::read_to_string(file).unwrap());
+    let outside = std::env::var_os("REPLAY_CSV").map(|file| std::fs::read_to_string(file).unwrap());
     for day in [day].into_iter().chain(outside) {
         let count = day.lines().count() - 1;
         let (_, output, _) = replay(day, None, "--agents 8").await;
