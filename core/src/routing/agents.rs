@@ -13,6 +13,10 @@ pub(super) struct Profile {
     /// `None` if this node does not know the agent yet, as just after their first single sign-on.
     pub(super) units: Option<Vec<String>>,
     pub(super) skills: Skills,
+    /// The level in each configured skill, in the order of the configuration; 0 for none.
+    pub(super) levels: Vec<u8>,
+    /// The position of the first unit in the configuration.
+    pub(super) home_unit: Option<usize>,
     pub(super) is_bot: bool,
 }
 
@@ -21,6 +25,8 @@ impl Profile {
         center.agents.get(agent).map_or_else(Self::default, |agent| Self {
             units: Some(agent.units.clone()),
             skills: agent.skills.clone(),
+            levels: center.skills.keys().map(|skill| agent.skills.get(skill).copied().unwrap_or(0)).collect(),
+            home_unit: center.units.keys().position(|unit| Some(unit) == agent.units.first()),
             is_bot: agent.is_bot,
         })
     }

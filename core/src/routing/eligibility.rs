@@ -1,14 +1,25 @@
 //! Whether an agent may be offered a request, and if not, why.
 
+use std::hash::{Hash as _, Hasher as _};
+
+use xxhash_rust::xxh3::Xxh3;
+
 use super::agents::Member;
 use super::request::{ActiveTier, Waiting};
+use crate::center::Center;
 use crate::types::AgentId;
-use crate::types::routing::{Cause, Skills};
+use crate::types::routing::{Cause, RoutingRequest, Skills};
 
 /// What a tier requires. The requests of one class have the same eligible agents, apart from those whom a
 /// single request excludes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Class {
+    /// A hash of the other fields. It comes first, so that different classes compare without their strings.
+    hash: u64,
+    /// `skills`, with each skill's position in the configuration instead of its name.
+    pub(super) levels: Vec<(usize, u8)>,
+    /// The position of `unit` in the configuration.
+    unit_position: Option<usize>,
     pub(super) queue: String,
     pub(super) skills: Skills,
     pub(super) weight: u32,
@@ -16,11 +27,23 @@ pub(super) struct Class {
 }
 
 impl Class {
+    /// Skills that are no longer configured are not required.
+    pub(super) fn new(queue: &str, skills: &Skills, request: &RoutingRequest, center: &Center) -> Self {
+        let mut skills = skills.clone();
+        skills.retain(|skill, _| center.skills.contains_key(skill));
+        let positions = center.skills.keys().enumerate();
+        let levels: Vec<_> =
+            positions.filter_map(|(index, skill)| Some((index, *skills.get(skill)?))).collect();
+        let (unit, weight) = (request.unit.clone(), request.requirements.weight);
+        let unit_position = center.units.keys().position(|name| Some(name) == unit.as_ref());
+        let mut hasher = Xxh3::new();
+        (queue, &levels, weight, &unit).hash(&mut hasher);
+        Self { hash: hasher.finish(), levels, unit_position, queue: queue.to_owned(), skills, weight, unit }
+    }
+
     /// Whether an agent of the class's queue is eligible.
     pub(super) fn admits(&self, member: &Member) -> bool {
-        member.check_capacity(self.weight).is_ok()
-            && member.has_skills(&self.skills)
-            && member.is_in(self.unit.as_ref())
+        member.check_capacity(self.weight).is_ok() && member.has_skills(self) && member.is_in_unit_of(self)
     }
 }
 
@@ -29,13 +52,24 @@ impl Member {
         self.profile.units.as_ref().zip(unit).is_none_or(|(units, unit)| units.contains(unit))
     }
 
+    /// As [`Self::is_in`], but without comparing names in the usual case.
+    fn is_in_unit_of(&self, class: &Class) -> bool {
+        (class.unit_position.is_some() && class.unit_position == self.profile.home_unit)
+            || self.is_in(class.unit.as_ref())
+    }
+
     /// The agent's level in a skill; 0 if they lack it.
     pub(super) fn level(&self, skill: &str) -> u8 {
         self.profile.skills.get(skill).copied().unwrap_or(0)
     }
 
-    fn has_skills(&self, required: &Skills) -> bool {
-        required.iter().all(|(skill, level)| self.level(skill) >= *level)
+    /// The agent's level in the skill at this position of the configuration.
+    pub(super) fn level_at(&self, position: usize) -> u8 {
+        self.profile.levels.get(position).copied().unwrap_or(0)
+    }
+
+    fn has_skills(&self, class: &Class) -> bool {
+        class.levels.iter().all(|(position, level)| self.level_at(*position) >= *level)
     }
 
     const fn check_capacity(&self, weight: u32) -> Result<(), Cause> {
@@ -59,8 +93,19 @@ impl Waiting {
         member: &Member,
         exclusive: Option<&AgentId>,
     ) -> Result<Option<&ActiveTier>, Cause> {
+        self.check_with(member, exclusive, |queue| member.serves(queue))
+    }
+
+    /// As [`Self::check`], for a caller who may already know that the agent `serves` a queue.
+    pub(super) fn check_with(
+        &self,
+        member: &Member,
+        exclusive: Option<&AgentId>,
+        serves: impl Fn(&str) -> bool,
+    ) -> Result<Option<&ActiveTier>, Cause> {
         let request = &self.request;
-        if !member.is_in(request.unit.as_ref()) {
+        // All tiers have the request's unit.
+        if !self.tiers.first().is_some_and(|tier| member.is_in_unit_of(&tier.class)) {
             return Err(Cause::OtherUnit);
         }
         if request.exclude.contains(&member.id) || (request.consult.is_some() && member.profile.is_bot) {
@@ -69,8 +114,7 @@ impl Waiting {
         if exclusive == Some(&*member.id) {
             return member.check_capacity(self.weight()).map(|()| None);
         }
-        let is_met =
-            |tier: &&ActiveTier| member.serves(&tier.class.queue) && member.has_skills(&tier.class.skills);
+        let is_met = |tier: &&ActiveTier| member.has_skills(&tier.class) && serves(&tier.class.queue);
         let tier = self.open_tiers().iter().find(is_met).ok_or(Cause::Skills)?;
         member.check_capacity(self.weight())?;
         if exclusive.is_some() {

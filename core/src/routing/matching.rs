@@ -116,18 +116,20 @@ impl Matchmaker {
         waiting: &'a Waiting,
     ) -> impl Iterator<Item = (&'a Member, &'a ActiveTier)> {
         waiting.open_queues().flat_map(move |queue| {
+            let is_same = move |other: &str| std::ptr::eq(other, queue) || other == queue;
             self.roster.candidates(queue, waiting.weight()).filter_map(move |member| {
-                let tier = waiting.check(member, None).ok()??;
-                (tier.class.queue == queue).then_some((member, tier))
+                let tier = waiting
+                    .check_with(member, None, |other| is_same(other) || member.serves(other))
+                    .ok()??;
+                is_same(&tier.class.queue).then_some((member, tier))
             })
         })
     }
 }
 
 fn score<'a>(waiting: &Waiting, member: &'a Member, skill_weight: i64) -> Score<'a> {
-    let bonus: i64 = match skill_weight {
-        0 => 0,
-        _ => waiting.required_skills().map(|skill| i64::from(member.level(skill)) * skill_weight).sum(),
-    };
+    let required = waiting.tiers.first().map_or(&[][..], |tier| &tier.class.levels);
+    let bonus: i64 =
+        required.iter().map(|(position, _)| i64::from(member.level_at(*position)) * skill_weight).sum();
     (waiting.avoids(member), member.announced.idle_since.0.cast_signed().saturating_sub(bonus), &member.id)
 }

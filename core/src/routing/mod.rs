@@ -70,6 +70,7 @@ impl Matchmaker {
         let before = std::mem::replace(&mut self.center, center);
         self.roster.configure(&self.center);
         if before.routing == self.center.routing
+            && before.units.keys().eq(self.center.units.keys())
             && before.skills.keys().eq(self.center.skills.keys())
             && before.queues.keys().eq(self.center.queues.keys())
         {

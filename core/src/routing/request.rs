@@ -97,12 +97,7 @@ impl Waiting {
             }
             None => -priority,
         };
-        let class = |queue: &str, skills: &Skills| {
-            let mut skills = skills.clone();
-            skills.retain(|skill, _| center.skills.contains_key(skill));
-            let (unit, weight) = (request.unit.clone(), request.requirements.weight);
-            Arc::new(Class { queue: queue.to_owned(), unit, skills, weight })
-        };
+        let class = |queue: &str, skills: &Skills| Arc::new(Class::new(queue, skills, request, center));
         self.tiers = (request.requirements.tiers.iter().zip(1..))
             .filter(|(tier, _)| tier.queue == request.queue || center.queues.contains_key(&tier.queue))
             .map(|(tier, number)| ActiveTier {
