@@ -53,7 +53,7 @@ async fn start(queue: &str, end: &str) -> (Node, Agent, Socket) {
 }
 
 async fn send(node: &Node, token: &str, request: &str, body: Value) -> Answer {
-    let (method, path) = request.split_once(' ').unwrap();
+    let (method, path) = request.split_once(' ').expect("a method and a path");
     let request = ask(method, &format!("{}/v1/agents/{path}", node.staff())).bearer(token);
     if body.is_null() { request } else { request.json(&body) }.send().await
 }

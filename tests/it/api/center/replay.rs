@@ -22,8 +22,8 @@ const DAY: &str = "id,arrives_ms,handle_ms,patience_ms,outcome,wait_ms
 
 /// The exit code, the output and errors, and the file that `--customers` wrote.
 async fn replay(csv: impl AsRef<[u8]>, center: Option<&str>, options: &str) -> (i32, String, String) {
-    let directory = tempfile::tempdir().unwrap();
-    std::fs::write(directory.path().join("day.csv"), csv).unwrap();
+    let directory = tempfile::tempdir().expect("a directory");
+    std::fs::write(directory.path().join("day.csv"), csv).expect("written");
     let mut command = holdfast();
     command.current_dir(directory.path()).args([
         "routing",
@@ -34,14 +34,14 @@ async fn replay(csv: impl AsRef<[u8]>, center: Option<&str>, options: &str) -> (
         "out.csv",
     ]);
     if let Some(center) = center {
-        std::fs::write(directory.path().join("center.toml"), center).unwrap();
+        std::fs::write(directory.path().join("center.toml"), center).expect("written");
         command.args(["--center", "center.toml"]);
     }
     command.args(options.split_whitespace());
     let output = run(command).await;
-    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
     (
-        output.status.code().unwrap(),
+        output.status.code().expect("an exit code"),
         text,
         std::fs::read_to_string(directory.path().join("out.csv")).unwrap_or_default(),
     )
@@ -137,7 +137,7 @@ async fn an_invalid_file_is_rejected_with_its_line() {
 }
 
 fn read(directory: &Path, file: &str) -> String {
-    std::fs::read_to_string(directory.join(file)).unwrap()
+    std::fs::read_to_string(directory.join(file)).expect("readable")
 }
 
 #[tokio::test]

@@ -19,10 +19,11 @@ impl Session {
                 }
                 self.line.avoid.extend(deadlines.removed.take());
             }
-            EventKind::Joined(party) if party.role == Role::Customer => {
-                if self.present.iter().filter(|here| here.party.role == Role::Customer).count() == 1 {
-                    deadlines.restart(event.at);
-                }
+            EventKind::Joined(party)
+                if party.role == Role::Customer
+                    && self.present.iter().filter(|here| here.party.role == Role::Customer).count() == 1 =>
+            {
+                deadlines.restart(event.at);
             }
             EventKind::Assigned { via, .. } => deadlines.assign(event.at, *via),
             EventKind::Left { reason: LeaveReason::Removed, .. } if event.by == Actor::System => {
