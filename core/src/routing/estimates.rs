@@ -66,14 +66,21 @@ impl AnswerRates {
         self.0.retain(|queue, _| keep(queue));
     }
 
-    fn estimate(&self, queue: &str, position: u32, now: Time) -> Estimate {
-        let wait_s = self.0.get(queue).and_then(|AnswerLog { answers, .. }| {
+    /// A function from a position in the queue to its estimate.
+    fn estimator(&self, queue: &str, now: Time) -> impl Fn(u32) -> Estimate + use<> {
+        let rate = self.0.get(queue).and_then(|AnswerLog { answers, .. }| {
             answers.iter().nth_back(1).filter(|answer| now.since(answer.at) <= RECENT)?;
-            let span = answers.back()?.clock.saturating_sub(answers.front()?.clock);
-            let wait = span.saturating_mul(u64::from(position)) / (answers.len() as u64 - 1);
-            Some(u32::try_from(wait.div_ceil(1_000)).unwrap_or(u32::MAX))
+            Some((answers.back()?.clock.saturating_sub(answers.front()?.clock), answers.len() as u64 - 1))
         });
-        Estimate { position, wait_s }
+        move |position| {
+            let wait = rate.map(|(span, intervals)| span.saturating_mul(u64::from(position)) / intervals);
+            let wait_s = wait.map(|wait| u32::try_from(wait.div_ceil(1_000)).unwrap_or(u32::MAX));
+            Estimate { position, wait_s }
+        }
+    }
+
+    fn estimate(&self, queue: &str, position: u32, now: Time) -> Estimate {
+        self.estimator(queue, now)(position)
     }
 }
 
@@ -96,6 +103,6 @@ impl Matchmaker {
 
     /// The estimates that changed since the last call, or all of them.
     pub fn changed_estimates(&mut self, all: bool, now: Time) -> Vec<(SessionId, Estimate)> {
-        self.queues.update_estimates(all, |queue, position| self.rates.estimate(queue, position, now))
+        self.queues.update_estimates(all, |queue| self.rates.estimator(queue, now))
     }
 }

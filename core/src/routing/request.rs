@@ -6,7 +6,7 @@ use super::agents::Roster;
 use super::eligibility::Class;
 use crate::center::Center;
 use crate::limits;
-use crate::types::routing::{Estimate, RequestId, RoutingRequest, Skills};
+use crate::types::routing::{RequestId, RoutingRequest, Skills};
 use crate::types::{AgentId, ReservationId, Time};
 
 /// A consult's request expires if it is not repeated within this many milliseconds. Its withdrawal may be
@@ -56,8 +56,6 @@ pub(super) struct Waiting {
     pub(super) renewed: Time,
     /// The proposal in flight.
     pub(super) proposal: Option<ReservationId>,
-    /// What the session's owner was last sent.
-    pub(super) reported: Option<Estimate>,
 }
 
 impl Waiting {
@@ -70,7 +68,6 @@ impl Waiting {
             avoid_until: (!request.avoid.is_empty()).then(|| now.plus(limits::AVOID_PAUSE)),
             renewed: now,
             proposal: None,
-            reported: None,
             request,
         };
         waiting.preferred = waiting.initial_preference(center, now);

@@ -22,8 +22,8 @@ pub(super) enum Source {
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaitQueues {
     requests: BTreeMap<RequestId, Waiting>,
-    /// The conversations of each queue, for positions. Consults are not included.
-    by_queue: BTreeMap<String, BTreeSet<Rank>>,
+    /// The conversations of each queue, with the estimate that their owner was last sent. No consults.
+    by_queue: BTreeMap<String, BTreeMap<Rank, Option<Estimate>>>,
     /// The classes of each queue.
     classes: BTreeMap<String, BTreeMap<Arc<Class>, BTreeSet<Rank>>>,
     /// Also holds the requests whose preference does not apply at present.
@@ -45,14 +45,19 @@ impl WaitQueues {
     pub(super) fn insert(&mut self, mut waiting: Waiting, roster: &Roster, now: Time) {
         waiting.advance(now);
         if waiting.id().consult.is_none() {
-            self.by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank);
+            self.by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank, None);
         }
         self.index(waiting, roster);
     }
 
     pub(super) fn remove(&mut self, id: RequestId) -> Option<Waiting> {
         let waiting = self.unindex(id)?;
-        remove_rank(&mut self.by_queue, &waiting.request.queue, waiting.rank);
+        if let Some(ranks) = self.by_queue.get_mut(&waiting.request.queue) {
+            ranks.remove(&waiting.rank);
+            if ranks.is_empty() {
+                self.by_queue.remove(&waiting.request.queue);
+            }
+        }
         Some(waiting)
     }
 
@@ -167,21 +172,21 @@ impl WaitQueues {
     }
 
     pub(super) fn length(&self, queue: &str) -> usize {
-        self.by_queue.get(queue).map_or(0, BTreeSet::len)
+        self.by_queue.get(queue).map_or(0, BTreeMap::len)
     }
 
     /// Walks each queue once. Returns the estimates that differ from the last walk's, or all of them.
-    pub(super) fn update_estimates(
+    pub(super) fn update_estimates<F: Fn(u32) -> Estimate>(
         &mut self,
         all: bool,
-        estimate: impl Fn(&str, u32) -> Estimate,
+        estimator: impl Fn(&str) -> F,
     ) -> Vec<(SessionId, Estimate)> {
         let mut changed = Vec::new();
-        for (queue, ranks) in &self.by_queue {
-            for ((_, _, id), position) in ranks.iter().zip(1..) {
-                let Some(waiting) = self.requests.get_mut(id) else { continue };
-                let current = estimate(queue, position);
-                if waiting.reported.replace(current) != Some(current) || all {
+        for (queue, ranks) in &mut self.by_queue {
+            let estimate = estimator(queue);
+            for (((_, _, id), reported), position) in ranks.iter_mut().zip(1..) {
+                let current = estimate(position);
+                if reported.replace(current) != Some(current) || all {
                     changed.push((id.session, current));
                 }
             }
