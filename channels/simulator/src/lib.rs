@@ -1,0 +1,1 @@
+//! Simulates messaging and push providers on loopback.

@@ -1,0 +1,3 @@
+//! Runs the provider simulator.
+
+fn main() {}

@@ -1,0 +1,1 @@
+//! The connection to an SMS center over SMPP.

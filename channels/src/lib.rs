@@ -1,0 +1,1 @@
+//! Pure adapters between Holdfast and messaging and push providers.
