@@ -7,6 +7,7 @@ mod crash;
 mod doors;
 mod files;
 mod gms;
+mod messaging;
 mod metrics;
 mod proxy;
 mod released;

@@ -1,0 +1,1 @@
+//! Messaging channels, event webhooks and push, against the provider simulator and local receivers.
