@@ -1,1 +1,3 @@
 //! Pure adapters between Holdfast and messaging and push providers.
+
+pub mod push;

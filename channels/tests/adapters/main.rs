@@ -1,1 +1,3 @@
 //! Tests of the adapters, without a network.
+
+mod push;
