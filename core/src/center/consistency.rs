@@ -7,16 +7,23 @@ use super::sections::service::Service;
 use super::sections::tag::TAGS_MAX;
 use crate::text::normalize::hint;
 
+/// Event webhooks that one conversation may have.
+const WEBHOOKS_PER_SERVICE_MAX: usize = 4;
+
 /// The errors in how the tables fit together.
 pub(super) fn check(center: &Center, findings: &Findings) -> Vec<Problem> {
     let mut problems = Vec::new();
     for (name, at) in findings.references.tables("service") {
         let Some(service) = center.services.get(name) else { continue };
-        let errors =
-            [("weight", check_weight(center, service)), ("wake_step", check_wake_step(center, service))];
+        let errors = [
+            ("weight", check_weight(center, service)),
+            ("wake_step", check_wake_step(center, service)),
+            ("resume_email", check_resume_email(center, service)),
+        ];
         problems.extend(errors.into_iter().filter_map(|(key, message)| {
             Some(SourceLocation { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message?))
         }));
+        problems.extend(check_webhooks(center, name).map(|message| at.problem(message)));
     }
     if let Some((_, at)) = findings.references.tables("tag").nth(TAGS_MAX) {
         problems.push(at.problem(format!("is one too many: at most {TAGS_MAX} tags are allowed")));
@@ -28,7 +35,63 @@ pub(super) fn check(center: &Center, findings: &Findings) -> Vec<Problem> {
             at.problem(format!("is one too many: unit `{unit}` may have at most {LINKS_PER_UNIT_MAX} links"))
         }));
     }
+    problems.extend(check_channels(center, findings));
     problems
+}
+
+/// What works but is probably not meant.
+pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
+    let is_synchronous =
+        |service: &String| center.services.get(service).is_some_and(|s| !s.asynchronous.enabled);
+    let channels = findings.references.tables("channel").filter_map(|(name, at)| {
+        let service = Some(&center.channels.get(name)?.service).filter(|service| is_synchronous(service))?;
+        Some(at.problem(format!(
+            "its service `{service}` is not `async`, so conversations close after minutes of silence and cannot \
+             be parked; set async = true"
+        )))
+    });
+    channels.collect()
+}
+
+fn check_channels(center: &Center, findings: &Findings) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    if center.messaging.is_none() {
+        problems.extend(findings.references.tables("channel").next().map(|(_, at)| {
+            at.problem("requires the table [messaging] with `public_url`, from which webhook URLs are built")
+        }));
+    }
+    let templates = || center.channels.values().flat_map(|channel| channel.templates.keys());
+    for (name, at) in findings.references.tables("flow") {
+        let steps = center.flows.get(name).into_iter().flat_map(|flow| &flow.steps);
+        let named = steps.filter_map(|step| Some((&step.name, step.template.as_ref()?)));
+        problems.extend(named.filter(|(_, own)| !templates().any(|known| known == *own)).map(
+            |(step, own)| {
+                let hint = hint(own, templates().map(String::as_str));
+                at.problem(format!("step `{step}`: no channel has the template `{own}`{hint}"))
+            },
+        ));
+    }
+    problems
+}
+
+fn check_resume_email(center: &Center, service: &Service) -> Option<String> {
+    let needs = [
+        (service.asynchronous.enabled, "async = true"),
+        (center.mail.is_some(), "the table [mail]"),
+        (center.messaging.is_some(), "the table [messaging] with `public_url`"),
+    ];
+    let missing: Vec<_> = needs.iter().filter(|(present, _)| !present).map(|(_, what)| *what).collect();
+    (service.asynchronous.resume_email && !missing.is_empty())
+        .then(|| format!("requires {}", missing.join(" and ")))
+}
+
+fn check_webhooks(center: &Center, service: &str) -> Option<String> {
+    let count = center.subscriptions().filter(|(_, subscription)| subscription.covers(service)).count();
+    (count > WEBHOOKS_PER_SERVICE_MAX).then(|| {
+        format!(
+            "has {count} webhooks with `events`, but at most {WEBHOOKS_PER_SERVICE_MAX} may cover one service"
+        )
+    })
 }
 
 /// A queue without agents passes, since they may be added later.

@@ -34,6 +34,18 @@ pub enum Difference {
     SecretChanged,
 }
 
+impl Change {
+    /// What the operator should know before applying it.
+    #[must_use]
+    pub fn warning(&self) -> Option<String> {
+        let name = self.path.strip_prefix("channel.").filter(|_| self.how == Difference::Removed)?;
+        Some(format!(
+            "removing or renaming the channel `{name}` fails its pending messages and disconnects its \
+             conversations, opt-outs and blocks; to change only what staff see, set `title`"
+        ))
+    }
+}
+
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let path = &self.path;

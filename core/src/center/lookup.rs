@@ -5,6 +5,8 @@ use std::sync::LazyLock;
 
 use super::sections::Center;
 use super::sections::contacts::Contacts;
+use super::sections::integrations::Subscription;
+use super::sections::messaging::Channel;
 use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::service::Service;
 use super::sections::staff::agent::Agent;
@@ -23,6 +25,24 @@ pub fn meant<'a, T>(all: &'a BTreeMap<String, T>, typed: &str) -> Option<(&'a St
 }
 
 impl Center {
+    /// A channel, even if this node cannot read its secrets. Use it for rules, and `channels` for requests.
+    #[must_use]
+    pub fn configured_channel(&self, name: &str) -> Option<&Channel> {
+        self.channels.get(name).or_else(|| self.suspended.channels.get(name))
+    }
+
+    /// The webhooks that receive events, even those whose secrets this node cannot read.
+    pub fn subscriptions(&self) -> impl Iterator<Item = (&String, &Subscription)> {
+        let all = self.webhooks.iter().chain(&self.suspended.webhooks);
+        all.filter_map(|(name, webhook)| Some((name, webhook.subscription.as_ref()?)))
+    }
+
+    /// The start of the URLs that providers and customers get.
+    #[must_use]
+    pub fn public_url(&self) -> Option<&str> {
+        self.messaging.as_ref().map(|messaging| messaging.public_url.as_str())
+    }
+
     /// Whether an agent who is no supervisor may pull conversations from a queue.
     #[must_use]
     pub fn allows_pull(&self, agent: &AgentId, queue: &str) -> bool {

@@ -54,7 +54,7 @@ pub use sections::staff::roles::StaffRole;
 pub use sections::staff::sign_in::{self, Group, Passwords, Person, SignIn};
 pub use sections::staff::unit::{Monitoring, Unit};
 pub use sections::tag::Tag;
-pub use sections::{Center, flow, integrations};
+pub use sections::{Center, flow, integrations, messaging};
 pub use values::{
     Label, Secret, SecretFiles, check_nesting, explain, is_secret_file_name, read_duration, read_size,
     write_duration, write_size,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::reader::{SecretVisitor, Section as _};
-use super::sections::Center;
+use super::sections::{Center, Suspended};
 use super::values::{REFERENCE, Secret, SecretFiles};
 
 impl Center {
@@ -21,9 +21,13 @@ impl Center {
     /// on such a key is disabled.
     pub fn resolve_secrets(&mut self, files: &SecretFiles) -> BTreeMap<String, String> {
         let mut errors = BTreeMap::new();
+        let mut suspended = Suspended { channels: self.channels.clone(), webhooks: self.webhooks.clone() };
         self.retain_secrets(|key, secret| {
             secret.resolve(files).map_err(|why| errors.insert(key.to_owned(), why)).is_ok()
         });
+        suspended.channels.retain(|name, _| !self.channels.contains_key(name));
+        suspended.webhooks.retain(|name, _| !self.webhooks.contains_key(name));
+        self.suspended = suspended;
         errors
     }
 

@@ -7,6 +7,7 @@ mod contacts;
 mod copied;
 mod files;
 mod held;
+mod messaging;
 mod page;
 pub mod table;
 #[cfg(test)]
@@ -23,6 +24,7 @@ pub use contacts::Contacts;
 pub use copied::Copied;
 pub use files::Files;
 pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
+pub use messaging::Messaging;
 pub use page::page;
 /// A gauge by itself, for who counts in more places than one.
 pub use prometheus::IntGauge;
@@ -38,6 +40,7 @@ struct All {
     listeners: Listeners,
     files: Files,
     contacts: Contacts,
+    messaging: Messaging,
     process: Process,
 }
 
@@ -56,6 +59,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         listeners: Listeners::register(&registry),
         files: Files::register(&registry),
         contacts: Contacts::register(&registry),
+        messaging: Messaging::register(&registry),
         process: Process::register(&registry),
         registry,
     }
@@ -126,6 +130,12 @@ pub fn listeners() -> &'static Listeners {
 #[must_use]
 pub fn contacts() -> &'static Contacts {
     &ALL.contacts
+}
+
+/// The metrics of messaging channels and deliveries.
+#[must_use]
+pub fn messaging() -> &'static Messaging {
+    &ALL.messaging
 }
 
 /// What is counted of files.

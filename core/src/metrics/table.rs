@@ -162,6 +162,21 @@ metrics! {
          is running on this node.";
     IDENTIFY_SECONDS = Histogram "holdfast_identify_seconds" [] "seconds"
         "Time that the contact directory took to identify a conversation, including the fence check.";
+    CHANNEL_INBOUND = Counter "holdfast_channel_inbound_events_total" ["channel", "outcome"] "events"
+        "Events from a messaging provider by outcome: stored, duplicate, ignored (notices, group chats and \
+         unknown references), blocked, rejected, forwarded (to `upstream`), failed (the provider must redeliver).";
+    CHANNEL_WEBHOOKS = Counter "holdfast_channel_requests_total" ["channel", "outcome"] "requests"
+        "Webhook requests from a messaging provider by outcome: ok, signature_bad, too_large, unavailable.";
+    CHANNEL_BILLABLE = Counter "holdfast_channel_billable_messages_total" ["channel"] "messages"
+        "Messages that a `paid` channel's provider accepted. An SMS counts once per segment.";
+    DELIVERIES = Counter "holdfast_deliveries_total" ["kind", "name", "outcome"] "attempts"
+        "Delivery attempts by kind (channel, webhook, push, email), configured name and outcome: sent, \
+         possibly_duplicated, retrying, unknown, failed, skipped.";
+    DELIVERIES_PENDING = Gauge "holdfast_deliveries_pending" ["kind", "name"] "targets"
+        "Conversations on this node with events that are not yet delivered to this destination.";
+    DELIVERY_FAILING = Gauge "holdfast_delivery_failing" ["kind", "name", "reason"] "0 or 1"
+        "1 while a destination needs attention, by reason: circuit_open, credentials_rejected, \
+         credentials_expiring, disconnected (an SMPP bind).";
     PARKED = Counter "holdfast_parked_total" [] "conversations"
         "Times that a conversation was parked.";
     UNPARKED = Counter "holdfast_unparked_total" ["why"] "conversations"

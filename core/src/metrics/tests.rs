@@ -16,6 +16,12 @@ fn every_declared_metric_is_scraped() {
     shard().outside_seconds.with_label_values(&["crm", "ok"]).observe(0.2);
     shard().flow_steps.with_label_values(&["support", "hello"]).inc();
     shard().consults_total.with_label_values(&["consult", "accepted"]).inc();
+    messaging().inbound.with_label_values(&["wa", "stored"]).inc();
+    messaging().requests.with_label_values(&["wa", "ok"]).inc();
+    messaging().billable.with_label_values(&["wa"]).inc();
+    messaging().deliveries.with_label_values(&["channel", "wa", "sent"]).inc();
+    messaging().pending.with_label_values(&["channel", "wa"]).set(1);
+    messaging().failing.with_label_values(&["channel", "wa", "circuit_open"]).set(1);
     listeners().open.with_label_values(&["public"]).set(1);
     listeners().accepted.with_label_values(&["public"]).inc();
     listeners().tls_failures.with_label_values(&["public"]).inc();

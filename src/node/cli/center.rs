@@ -120,6 +120,9 @@ pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     for change in &changes {
         println!("{change}");
     }
+    for warning in changes.iter().filter_map(center::Change::warning) {
+        eprintln!("warning: {warning}");
+    }
     if changes.is_empty() {
         println!("no differences to version {version}");
         return Ok(Exit::Stopped);

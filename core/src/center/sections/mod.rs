@@ -5,6 +5,7 @@ pub mod crm_link;
 pub mod flow;
 pub mod integrations;
 mod mask;
+pub mod messaging;
 pub mod routing;
 pub mod service;
 pub mod staff;
@@ -59,7 +60,7 @@ pub struct Center {
     /// An HTTP service that talks with customers during a flow step.
     #[key(named(), name = "bot")]
     pub bots: BTreeMap<String, integrations::Bot>,
-    /// An endpoint that flow steps can call.
+    /// An endpoint that flow steps can call, or that receives the events of conversations.
     #[key(named(), name = "webhook")]
     pub webhooks: BTreeMap<String, integrations::Webhook>,
     /// The SMTP server through which flow steps send transcripts.
@@ -88,4 +89,23 @@ pub struct Center {
     /// A link from the contact panel to another system.
     #[key(named(), name = "crm_link")]
     pub crm_links: BTreeMap<String, crm_link::CrmLink>,
+    /// Settings of all channels and notifications.
+    #[key(nested::<messaging::Messaging>())]
+    pub messaging: Option<messaging::Messaging>,
+    /// An account at a messaging provider. Its name is part of its conversations' IDs, so do not rename it.
+    #[key(named(), name = "channel")]
+    pub channels: BTreeMap<String, messaging::Channel>,
+    /// The services that notify web and app customers who are away.
+    #[key(nested::<messaging::Push>())]
+    pub push: Option<messaging::Push>,
+    /// What this node cannot use at the moment.
+    #[key(skip)]
+    pub suspended: Suspended,
+}
+
+/// Tables whose secret files this node cannot read. They are not removed, so their deliveries wait.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Suspended {
+    pub(super) channels: BTreeMap<String, messaging::Channel>,
+    pub(super) webhooks: BTreeMap<String, integrations::Webhook>,
 }

@@ -7,6 +7,7 @@ mod flow;
 mod integrations;
 mod level;
 mod level1_compat;
+mod messaging;
 mod mistakes;
 mod opening;
 mod round_trip;

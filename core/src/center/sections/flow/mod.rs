@@ -2,7 +2,7 @@
 
 mod actions;
 mod check;
-pub(super) mod formats;
+pub(in crate::center) mod formats;
 pub mod steps;
 
 use std::collections::BTreeMap;

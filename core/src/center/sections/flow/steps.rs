@@ -48,6 +48,9 @@ pub struct Step {
     /// default depends on the action.
     #[key(Duration(SECOND..=limits::CONFIG_DURATION_MAX), when = self.verb.can_time_out())]
     pub within: Option<u64>,
+    /// The channel's template that is sent instead of the step's message when the reply window is closed.
+    #[key(TITLE)]
+    pub template: Option<String>,
     /// The step to continue at, by result: `{ timeout = "bye" }`.
     #[key(Map(Scalar(limits::TITLE_MAX)))]
     pub on: BTreeMap<String, String>,

@@ -7,7 +7,7 @@ use crate::center::values::Secret;
 use crate::limits;
 
 /// Maximum size of a key, token or password, in bytes.
-pub(super) const KEY_BYTES: usize = 8 * 1024;
+pub(in crate::center) const KEY_BYTES: usize = 8 * 1024;
 
 type Checked = Result<(), &'static str>;
 
@@ -15,7 +15,7 @@ const fn require(valid: bool, expected: &'static str) -> Checked {
     if valid { Ok(()) } else { Err(expected) }
 }
 
-pub(super) fn check_line(value: &str) -> Checked {
+pub(in crate::center) fn check_line(value: &str) -> Checked {
     require(!value.trim().contains(char::is_control), "must be a single line, as the provider issued it")
 }
 
@@ -30,7 +30,7 @@ pub(super) fn check_private_key(key: &str) -> Checked {
     require(key.contains("PRIVATE KEY-----\n"), expected)
 }
 
-pub(super) fn check_signing_secret(secret: &str) -> Checked {
+pub(in crate::center) fn check_signing_secret(secret: &str) -> Checked {
     let expected = "must be `whsec_` followed by 24 to 64 random bytes in Base64; generate one with: \
                     echo whsec_$(openssl rand -base64 24)";
     let key = secret.strip_prefix("whsec_").unwrap_or_default();
@@ -41,7 +41,7 @@ pub(super) fn check_signing_secret(secret: &str) -> Checked {
     require(key.len() >= 32 && is_base64, expected)
 }
 
-pub(super) fn check_url(url: &str) -> Checked {
+pub(in crate::center) fn check_url(url: &str) -> Checked {
     let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     let valid = rest.is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'))
         && !url.contains(|c: char| c.is_whitespace() || c.is_control())
@@ -75,21 +75,21 @@ pub(super) fn smtp_tls(url: &str) -> Option<&str> {
 
 /// The URL of a bot or webhook. It is no template, so a conversation cannot influence where a request goes.
 /// Any query may hold a token, so a diff hides it.
-pub(super) fn endpoint() -> impl Format<Value = Secret> {
+pub(in crate::center) fn endpoint() -> impl Format<Value = Secret> {
     secret(limits::URL_BYTES, check_url).warn_if(has_password).hide_if(|url| url.contains(['@', '?']))
 }
 
 /// An identifier that a provider issued. It becomes part of a header.
-pub(super) fn token(limit: usize) -> impl Format<Value = String> {
+pub(in crate::center) fn token(limit: usize) -> impl Format<Value = String> {
     Text(limit).check(check_token).then(|token, _| Some(token.trim().to_owned()))
 }
 
 /// The same for a confidential value.
-pub(super) fn secret_token(limit: usize) -> impl Format<Value = Secret> {
+pub(in crate::center) fn secret_token(limit: usize) -> impl Format<Value = Secret> {
     secret(limit, check_token).then(trimmed)
 }
 
 /// The id of a key. It is not confidential, but it may be a reference, because it is rotated with the key.
-pub(super) fn key_id() -> impl Format<Value = Secret> {
+pub(in crate::center) fn key_id() -> impl Format<Value = Secret> {
     secret(limits::TITLE_MAX, check_token).warn_if(|_| false).hide_if(|_| false).then(trimmed)
 }

@@ -1,11 +1,11 @@
 //! The sections that configure external systems: bots, webhooks, the SMTP server and Genesys clients.
 
 mod bot;
-mod credentials;
+pub(in crate::center) mod credentials;
 pub(in crate::center) mod gms;
 mod mail;
 mod webhook;
 
 pub use bot::{AwsKey, Bot, BotProtocol, Dialogflow, Lex, Llm};
 pub use mail::{Mail, OAuthClient};
-pub use webhook::{SigningSecrets, Webhook};
+pub use webhook::{SigningSecrets, Subscription, Webhook};

@@ -1,12 +1,13 @@
-//! `[webhook.NAME]`: an endpoint that flows call.
+//! `[webhook.NAME]`: an endpoint that flows call, or that receives the events of conversations.
 
 use super::credentials::{check_signing_secret, endpoint};
 use crate::center::reader::Section;
-use crate::center::reader::formats::secret;
+use crate::center::reader::formats::{Choice, List, NonEmpty, Reference, TITLE, secret};
+use crate::center::sections::messaging::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::values::Secret;
 use crate::limits;
 
-/// An endpoint that flows call.
+/// An endpoint that flows call, or that receives events.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Webhook {
     /// The URL that receives the calls.
@@ -15,6 +16,34 @@ pub struct Webhook {
     /// What signs the calls.
     #[key(flatten)]
     pub secrets: SigningSecrets,
+    /// `None` if only flows call it.
+    #[key(flatten)]
+    pub subscription: Option<Subscription>,
+}
+
+/// The events that a webhook receives.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Subscription {
+    /// The event types that it receives from every new conversation, such as `message` and `closed`.
+    #[key(NonEmpty(List(TITLE), "must list event types, such as [\"message\", \"closed\"]"), required)]
+    pub events: Vec<String>,
+    /// The services whose conversations it receives. By default all.
+    #[key(List(Reference("service")))]
+    pub services: Vec<String>,
+    /// Whose view it gets: `customer`, or `staff`, which includes notes, routing and staff-only messages.
+    #[key(Choice(&[("customer", false), ("staff", true)]), name = "audience")]
+    pub for_staff: bool,
+    /// How long an event is retried before it fails.
+    #[key(RETRY_FOR, default = RETRY_FOR_DEFAULT)]
+    pub retry_for: u64,
+}
+
+impl Subscription {
+    /// Whether it receives the conversations of this service.
+    #[must_use]
+    pub fn covers(&self, service: &str) -> bool {
+        self.services.is_empty() || self.services.iter().any(|own| own == service)
+    }
 }
 
 /// Standard Webhooks secrets.

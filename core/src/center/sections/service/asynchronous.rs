@@ -33,6 +33,10 @@ pub struct Asynchronous {
     /// How long after the close a customer may continue the thread in a new conversation. `0s` disables it.
     #[key(Duration(0..=366 * DAY), default = 30 * DAY)]
     pub reopen_within: u64,
+    /// Emails unread messages, with a link to the conversation, to a web customer who has left. It requires
+    /// `async`, `[mail]` and `[messaging]`.
+    #[key(Flag)]
+    pub resume_email: bool,
 }
 
 impl Asynchronous {

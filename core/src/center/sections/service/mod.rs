@@ -14,7 +14,9 @@ use self::timers::Timers;
 use super::contacts::phone_region;
 use super::integrations::gms::Upstream;
 use super::routing::deadlines::ReplyDeadlines;
-use crate::center::reader::formats::{Choice, Codes, Flag, Integer, List, Reference, TITLE, nested, secret};
+use crate::center::reader::formats::{
+    Choice, Codes, Duration, Flag, HOUR, Integer, List, Reference, TITLE, nested, secret,
+};
 use crate::center::reader::{Format, Section, Table};
 use crate::center::templates::{Budget, Context};
 use crate::center::values::{Label, Secret};
@@ -86,6 +88,9 @@ pub struct Service {
     /// `customer.page`.
     #[key(Flag)]
     pub track_page: bool,
+    /// How long an agent may retract their own message in web chat. `0s` disables it.
+    #[key(Duration(0..=24 * HOUR))]
+    pub retract_within: u64,
     /// Whether and how conversations are parked and reopened.
     #[key(flatten)]
     pub asynchronous: Asynchronous,
@@ -169,6 +174,8 @@ impl Service {
             ServiceText::Idle => Some(&self.texts.idle),
             ServiceText::Again => Some(&self.texts.again),
             ServiceText::Closing => Some(&self.texts.closing),
+            ServiceText::FileRejected => Some(&self.texts.file_rejected),
+            ServiceText::Blocked => Some(&self.texts.blocked),
         }
     }
 

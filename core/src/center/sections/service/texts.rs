@@ -50,6 +50,24 @@ pub struct Texts {
     /// Sent to queued customers at closing time, if they will still be served.
     #[key(message(), default = "We are closing now. You keep your place in line and will still be served.")]
     pub closing: Label,
+    /// Sent on a messaging channel when a customer's file is rejected.
+    #[key(
+        message(),
+        default = "We could not accept your file. Please try another format or a smaller file."
+    )]
+    pub file_rejected: Label,
+    /// Sent to a blocked web visitor before the chat is closed.
+    #[key(message(), default = "Chat is not available. Please contact us in another way.")]
+    pub blocked: Label,
+    /// The subject of a resume email.
+    #[key(message(), default = "You have a new message")]
+    pub resume_subject: Label,
+    /// The line above the link in a resume email.
+    #[key(message(), default = "Continue the conversation:")]
+    pub resume_link: Label,
+    /// The line above the unsubscribe link in a resume email.
+    #[key(message(), default = "Stop these emails:")]
+    pub resume_unsubscribe: Label,
 }
 
 /// The format of the greeting and of each text.
@@ -87,6 +105,10 @@ pub enum ServiceText {
     Again,
     /// `texts.closing`
     Closing,
+    /// `texts.file_rejected`
+    FileRejected,
+    /// `texts.blocked`
+    Blocked,
 }
 
 impl ServiceText {
@@ -102,6 +124,8 @@ impl ServiceText {
             Self::Idle => "texts.idle",
             Self::Again => "texts.again",
             Self::Closing => "texts.closing",
+            Self::FileRejected => "texts.file_rejected",
+            Self::Blocked => "texts.blocked",
         }
     }
 

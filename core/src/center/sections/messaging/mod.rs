@@ -1,0 +1,25 @@
+//! The sections for messaging channels and push notifications, and `[messaging]`, which they share.
+
+mod channel;
+mod formats;
+mod providers;
+mod push;
+
+pub use channel::{Channel, ChannelKind, ChannelTemplate, OnUnknown, Provider, ReplyWindow};
+pub use providers::{
+    Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
+    Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,
+};
+pub use push::{Apns, CustomPush, Fcm, Push, PushContent, WebPush};
+
+pub(super) use self::formats::{RETRY_FOR, RETRY_FOR_DEFAULT};
+use crate::center::reader::{Format as _, Section};
+
+/// Settings of all channels and notifications.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Messaging {
+    /// The URL at which providers and customers reach the public listener, such as
+    /// `https://chat.example.com`. Webhook URLs, file links and resume links start with it.
+    #[key(formats::base_url().then(formats::warn_if_unencrypted), required)]
+    pub public_url: String,
+}
