@@ -1,0 +1,155 @@
+//! The interface of an adapter, and what the server must know about its provider.
+
+use std::time::Duration;
+
+use serde::Serialize;
+
+use super::{Capabilities, InboundBatch, Job, RawRequest, Response, Step};
+
+/// One configured account at a provider. The implementing struct holds its resolved settings.
+pub trait ChannelAdapter: Send + Sync {
+    /// The provider's id of this account. An event that names another [`account`] belongs to the channel of
+    /// the same kind with that id, if that channel's `parse_webhook` accepts the request too.
+    ///
+    /// [`account`]: super::InboundEvent::account
+    fn account(&self) -> &str;
+
+    /// The provider's deadlines, limits and defaults.
+    fn provider(&self) -> Provider;
+
+    /// What the operator must enter at the provider.
+    fn setup(&self, cx: &Context) -> Setup;
+
+    /// Verifies, then parses. Also answers the provider's URL challenge. Authentic content never causes an
+    /// error.
+    ///
+    /// # Errors
+    /// The request is not from the provider.
+    fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature>;
+
+    /// Content kinds, file types and length limits for this conversation.
+    fn capabilities(&self, cx: &Context, conversation: &ConversationInfo) -> Capabilities;
+
+    /// The next step of a job, given the responses to the earlier steps of this attempt. The server handles
+    /// connection errors and timeouts itself.
+    fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step;
+}
+
+/// A webhook request without a valid signature.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the request has no valid signature")]
+pub struct InvalidSignature;
+
+/// Milliseconds since the Unix epoch.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Time(pub u64);
+
+impl Time {
+    #[must_use]
+    pub const fn from_seconds(seconds: u64) -> Self {
+        Self(seconds.saturating_mul(1000))
+    }
+
+    #[must_use]
+    pub const fn seconds(self) -> u64 {
+        self.0 / 1000
+    }
+}
+
+/// A credential, which `Debug` does not show.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Secret(pub String);
+
+impl Secret {
+    #[must_use]
+    pub fn expose(&self) -> &str {
+        &self.0
+    }
+}
+
+impl From<&str> for Secret {
+    fn from(text: &str) -> Self {
+        Self(text.to_owned())
+    }
+}
+
+/// What the server supplies for one webhook request or one attempt at a job.
+#[derive(Clone, Default)]
+pub struct Context {
+    pub now: Time,
+    /// The channel's public URL, `{messaging.public_url}/channels/{name}`, without a query.
+    pub webhook_url: String,
+    /// The result of [`Job::FetchToken`], if the provider has a [`Provider::renewable_token`].
+    pub token: Option<Secret>,
+    /// Secure random bytes: new for each attempt, and the same for all of its steps.
+    pub random: [u8; 32],
+}
+
+/// What an adapter may need to know about a conversation.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct ConversationInfo {
+    /// The provider's id of the customer's latest message.
+    pub last_inbound_id: Option<String>,
+    pub last_inbound_at: Option<Time>,
+    /// The latest [`Profile::device`](super::Profile::device).
+    pub device: Option<String>,
+}
+
+/// How the server must treat a provider.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Provider {
+    /// How long the provider waits for the response to a webhook.
+    pub response_deadline: Duration,
+    /// The largest webhook body in bytes, also after decompression.
+    pub body_limit: usize,
+    /// The default of `media_hosts`; `*.example.com` matches every subdomain. Every request of a job, except
+    /// a forwarded one, must go to one of the channel's media hosts or to the origin of its API URL.
+    pub media_hosts: &'static [&'static str],
+    /// Whether the other jobs need the result of [`Job::FetchToken`] in [`Context::token`].
+    pub renewable_token: bool,
+    /// The sustained rate to one address, if the provider limits it.
+    pub address_rate: Option<AddressRate>,
+    /// Whether the provider reports delivery or reading. Otherwise "sent" is final.
+    pub receipts: bool,
+    /// Whether a receipt or an echo can confirm a send whose outcome is unknown.
+    pub confirms_sends: bool,
+    /// Text messages written within this time are joined, to save quota.
+    pub join_within: Option<Duration>,
+}
+
+impl Default for Provider {
+    fn default() -> Self {
+        Self {
+            response_deadline: Duration::from_secs(10),
+            body_limit: 3 << 20,
+            media_hosts: &[],
+            renewable_token: false,
+            address_rate: None,
+            receipts: false,
+            confirms_sends: false,
+            join_within: None,
+        }
+    }
+}
+
+/// A token bucket for one address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct AddressRate {
+    /// The time in which one token is added.
+    pub interval: Duration,
+    pub burst: u32,
+}
+
+/// What the operator must enter at the provider.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Setup {
+    /// The URL exactly as it must be entered.
+    pub webhook_url: String,
+    pub verify_token: Option<String>,
+    /// The webhook fields or event types to subscribe to.
+    pub fields: Vec<&'static str>,
+    /// Where to enter them, in a sentence or two.
+    pub instructions: String,
+}
+
+redacted_debug!(Secret, Context, ConversationInfo, Setup);

@@ -1,0 +1,148 @@
+//! What a channel can carry. All lengths are in the channel's [`Unit`].
+
+/// The content that a channel displays natively. Everything else falls back to text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Capabilities {
+    pub unit: Unit,
+    /// The longest text message.
+    pub text: usize,
+    /// The first rule that matches a file's type and size applies.
+    pub files: Vec<FileRule>,
+    /// The longest caption of an image sent by URL; `None` if the provider does not fetch images.
+    pub image_urls: Option<usize>,
+    pub quick_replies: Option<ChoiceLimits>,
+    pub list: Option<ChoiceLimits>,
+    pub time: Option<ChoiceLimits>,
+    pub cards: Option<CardLimits>,
+    /// A link with a button or preview; only `text`, `title` and `description` apply.
+    pub link: Option<ChoiceLimits>,
+    pub forms: bool,
+    pub templates: bool,
+    pub quotes: bool,
+    pub typing: bool,
+    /// The longest button payload in bytes; at least 32.
+    pub payload_bytes: usize,
+}
+
+impl Capabilities {
+    /// A channel that carries only text.
+    #[must_use]
+    pub const fn text_only(text: usize, unit: Unit) -> Self {
+        Self {
+            unit,
+            text,
+            files: Vec::new(),
+            image_urls: None,
+            quick_replies: None,
+            list: None,
+            time: None,
+            cards: None,
+            link: None,
+            forms: false,
+            templates: false,
+            quotes: false,
+            typing: false,
+            payload_bytes: 200,
+        }
+    }
+
+    /// The rule under which the channel carries this file.
+    #[must_use]
+    pub fn file_rule(&self, mime: &str, size: u64) -> Option<&FileRule> {
+        self.files.iter().find(|rule| rule.accepts(mime, size))
+    }
+}
+
+/// How a provider measures text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    Chars,
+    Utf16,
+    Bytes,
+}
+
+impl Unit {
+    #[must_use]
+    pub fn length(self, text: &str) -> usize {
+        match self {
+            Self::Chars => text.chars().count(),
+            Self::Utf16 => text.encode_utf16().count(),
+            Self::Bytes => text.len(),
+        }
+    }
+}
+
+/// Files that a channel carries.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FileRule {
+    /// Media types, such as `image/png`, `image/*` or `*`.
+    pub types: Vec<String>,
+    pub max_bytes: u64,
+    /// The longest caption; 0 if text must be a separate message.
+    pub caption: usize,
+}
+
+impl FileRule {
+    #[must_use]
+    pub fn new(types: &[&str], max_bytes: u64, caption: usize) -> Self {
+        Self { types: types.iter().map(|&name| name.to_owned()).collect(), max_bytes, caption }
+    }
+
+    #[must_use]
+    pub fn accepts(&self, mime: &str, size: u64) -> bool {
+        let mime = mime.split(';').next().unwrap_or(mime).trim();
+        let matches = |pattern: &String| match pattern.strip_suffix('*') {
+            Some(prefix) => mime.starts_with(prefix),
+            None => mime == pattern,
+        };
+        size <= self.max_bytes && self.types.iter().any(matches)
+    }
+}
+
+/// The limits of one kind of buttons.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ChoiceLimits {
+    pub min_items: usize,
+    pub max_items: usize,
+    /// The longest text above the choices.
+    pub text: usize,
+    /// The longest title of a choice or section.
+    pub title: usize,
+    /// The longest description of a choice; 0 if there are none.
+    pub description: usize,
+    /// Whether the customer can choose several.
+    pub multiple: bool,
+}
+
+impl ChoiceLimits {
+    /// Single choice among 1 to `max_items`, without descriptions.
+    #[must_use]
+    pub const fn new(max_items: usize, text: usize, title: usize) -> Self {
+        Self { min_items: 1, max_items, text, title, description: 0, multiple: false }
+    }
+}
+
+/// The limits of a carousel. Cards that exceed them are sent one by one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CardLimits {
+    pub min_cards: usize,
+    pub max_cards: usize,
+    /// The longest text above the cards; 0 if text must be a separate message.
+    pub text: usize,
+    pub title: usize,
+    pub description: usize,
+    pub max_actions: usize,
+    pub action_title: usize,
+    pub shape: CardShape,
+}
+
+/// Further rules for the cards of a carousel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CardShape {
+    Any,
+    /// Every card has an image, and either each has one link or each has the same number of answers. Title
+    /// and description share one field, whose limit is `description`.
+    Uniform,
+    /// Every card has exactly one action, which is a link.
+    LinkOnly,
+}

@@ -1,0 +1,209 @@
+//! Work that needs requests to a provider, as a sequence of steps.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+
+use super::{
+    Address, Body, ConversationInfo, ErrorClass, FileCipher, InboundEvent, MediaRef, Part, RawRequest,
+    Reason, Request, Response, Secret, Time,
+};
+
+/// Something to do at the provider. Each attempt starts again with no responses.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Job {
+    /// Ends with [`Outcome::Sent`].
+    Send(Box<Delivery>),
+    /// Ends with a successful [`Step::Download`].
+    Download(MediaRef),
+    /// Ends with [`Outcome::Finished`].
+    Typing { to: Address, on: bool, conversation: ConversationInfo },
+    /// Fetches the content of a deferred event. Ends with [`Outcome::Resolved`].
+    Resolve(Box<InboundEvent>),
+    /// Ends with [`Outcome::Token`].
+    FetchToken,
+    /// Checks the credentials and the account. Ends with [`Outcome::Checked`].
+    Check,
+    /// Ends with [`Outcome::Forwarded`].
+    Forward(Box<Forward>),
+}
+
+/// One part on its way to a customer.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Delivery {
+    pub to: Address,
+    pub part: Part,
+    /// `SESSION.SEQ.PART`, the same in every retry.
+    pub correlation: String,
+    /// When the message was stored.
+    pub written_at: Time,
+    /// Whether a person wrote the message, and not a flow, bot or API client.
+    pub human: bool,
+    pub conversation: ConversationInfo,
+}
+
+/// A verified webhook request for the system that shares the account.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Forward {
+    pub request: RawRequest,
+    /// The other system's webhook URL.
+    pub upstream: String,
+    /// The addresses in the request that are served here. The adapter removes their events and signs the rest
+    /// again. If it is empty, the body is forwarded unchanged.
+    pub served_here: Vec<Address>,
+}
+
+impl Forward {
+    /// The request with its query, body and end-to-end headers unchanged.
+    #[must_use]
+    pub fn unchanged(&self) -> Request {
+        const PER_HOP: [&str; 11] = [
+            "host",
+            "connection",
+            "content-length",
+            "transfer-encoding",
+            "keep-alive",
+            "upgrade",
+            "te",
+            "trailer",
+            "expect",
+            "accept-encoding",
+            "proxy-authorization",
+        ];
+        let RawRequest { method, query, headers, body } = &self.request;
+        let separator = if self.upstream.contains('?') { "&" } else { "?" };
+        let separator = if query.is_empty() { "" } else { separator };
+        let mut request = Request::new(method.clone(), format!("{}{separator}{query}", self.upstream));
+        request.headers = headers
+            .iter()
+            .filter(|(name, _)| !PER_HOP.contains(&name.as_str()))
+            .filter_map(|(name, value)| Some((name.as_str().to_owned(), value.to_str().ok()?.to_owned())))
+            .collect();
+        request.body = if body.is_empty() { Body::Empty } else { Body::Bytes(body.clone()) };
+        request
+    }
+
+    /// The steps of a forward job: the request that `build` returns, then the upstream's response.
+    pub fn step(&self, responses: &[Response], build: impl FnOnce(&Self) -> Request) -> Step {
+        match responses.first() {
+            None => Step::Request(build(self)),
+            Some(response) => Step::Done(Outcome::Forwarded(response.clone())),
+        }
+    }
+}
+
+/// What the server does next.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// Send it without following redirects, and ask again with the response, whatever its status.
+    Request(Request),
+    /// Stream the response into file storage, which ends the job. If the response is not the file, ask again
+    /// with it.
+    Download(Download),
+    /// Send this encoded SMPP PDU with a new sequence number, and ask again with the encoded response PDU as
+    /// the body of a 200 response. It delivers the message.
+    Pdu(Bytes),
+    Done(Outcome),
+    Retry(Reason),
+    Fail(Reason),
+}
+
+impl Step {
+    /// Fails a job that the provider has no equivalent for.
+    #[must_use]
+    pub fn unsupported(what: &str) -> Self {
+        Self::Fail(Reason::new(ErrorClass::ContentRejected, format!("This channel does not support {what}.")))
+    }
+
+    /// Ends a send.
+    #[must_use]
+    pub const fn sent(provider_id: Option<String>) -> Self {
+        Self::Done(Outcome::Sent { provider_id, await_receipt: None })
+    }
+}
+
+impl From<Reason> for Step {
+    /// Retries or fails, according to the reason's class.
+    fn from(reason: Reason) -> Self {
+        if reason.class.is_temporary() { Self::Retry(reason) } else { Self::Fail(reason) }
+    }
+}
+
+/// The request for a file's bytes. It may follow redirects within the channel's media hosts.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Download {
+    pub request: Request,
+    /// Decrypts the bytes.
+    pub cipher: Option<FileCipher>,
+    /// A response is the file if its status is 2xx and its `Content-Type` starts with none of these.
+    pub error_types: &'static [&'static str],
+    /// The best known name, media type and size, which replace those of the job.
+    pub name: Option<String>,
+    pub mime: Option<String>,
+    pub size: Option<u64>,
+}
+
+impl Download {
+    #[must_use]
+    pub fn new(request: Request, media: &MediaRef) -> Self {
+        let (name, mime) = (media.name.clone(), media.mime.clone());
+        Self { request, cipher: None, error_types: &[], name, mime, size: media.size }
+    }
+}
+
+/// The result of a job.
+#[derive(Clone, PartialEq, Eq)]
+pub enum Outcome {
+    Sent {
+        /// The id that receipts, quotes and reactions will name.
+        provider_id: Option<String>,
+        /// The next message could overtake this one: wait this long for a receipt before sending it.
+        await_receipt: Option<Duration>,
+    },
+    /// The job has no result, or there was nothing to do.
+    Finished,
+    Resolved(Box<InboundEvent>),
+    Token {
+        token: Secret,
+        expires_in: Duration,
+    },
+    Checked(CheckReport),
+    /// The upstream's response, whatever its status.
+    Forwarded(Response),
+}
+
+/// What a check found. If the credentials do not work at all, the job fails with a reason and its fix.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CheckReport {
+    pub findings: Vec<Finding>,
+    pub templates: Vec<ApprovedTemplate>,
+}
+
+/// One line of a check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    pub text: String,
+    /// What the operator must do; `None` if the step passed.
+    pub fix: Option<String>,
+}
+
+impl Finding {
+    pub fn passed(text: impl Into<String>) -> Self {
+        Self { text: text.into(), fix: None }
+    }
+
+    pub fn failed(text: impl Into<String>, fix: impl Into<String>) -> Self {
+        Self { text: text.into(), fix: Some(fix.into()) }
+    }
+}
+
+/// A template that can be pasted into the channel's configuration.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ApprovedTemplate {
+    pub name: String,
+    pub language: String,
+    /// The body, with `{{1}}`, `{{2}}` and so on.
+    pub text: String,
+}
+
+redacted_debug!(Delivery, Forward, Download, Outcome);

@@ -1,0 +1,8 @@
+//! Converts between Holdfast's messages and what a channel can display.
+
+pub mod payload;
+pub mod readable;
+mod split;
+pub mod text;
+
+pub use split::split;
