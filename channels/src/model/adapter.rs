@@ -45,11 +45,13 @@ pub struct InvalidSignature;
 pub struct Time(pub u64);
 
 impl Time {
+    /// From seconds since the Unix epoch.
     #[must_use]
     pub const fn from_seconds(seconds: u64) -> Self {
         Self(seconds.saturating_mul(1000))
     }
 
+    /// Whole seconds since the Unix epoch.
     #[must_use]
     pub const fn seconds(self) -> u64 {
         self.0 / 1000
@@ -61,6 +63,7 @@ impl Time {
 pub struct Secret(pub String);
 
 impl Secret {
+    /// The credential itself.
     #[must_use]
     pub fn expose(&self) -> &str {
         &self.0

@@ -15,6 +15,7 @@ pub enum Scheme {
 }
 
 impl Scheme {
+    /// Its name in stored data, the API and metrics.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -34,10 +35,12 @@ pub struct Address {
 }
 
 impl Address {
+    /// A phone number or short code.
     pub fn phone(value: impl Into<String>) -> Self {
         Self { scheme: Scheme::Phone, value: value.into() }
     }
 
+    /// A provider's id of a customer.
     pub fn user(value: impl Into<String>) -> Self {
         Self { scheme: Scheme::User, value: value.into() }
     }

@@ -62,6 +62,7 @@ pub enum Unit {
 }
 
 impl Unit {
+    /// The length of the text in this unit.
     #[must_use]
     pub fn length(self, text: &str) -> usize {
         match self {
@@ -83,11 +84,13 @@ pub struct FileRule {
 }
 
 impl FileRule {
+    /// A rule for these media types.
     #[must_use]
     pub fn new(types: &[&str], max_bytes: u64, caption: usize) -> Self {
         Self { types: types.iter().map(|&name| name.to_owned()).collect(), max_bytes, caption }
     }
 
+    /// Whether it covers a file of this type and size.
     #[must_use]
     pub fn accepts(&self, mime: &str, size: u64) -> bool {
         let mime = mime.split(';').next().unwrap_or(mime).trim();
@@ -104,7 +107,7 @@ impl FileRule {
 pub struct ChoiceLimits {
     pub min_items: usize,
     pub max_items: usize,
-    /// The longest text above the choices.
+    /// The longest text above the choices; 0 if text must be a separate message.
     pub text: usize,
     /// The longest title of a choice or section.
     pub title: usize,

@@ -133,6 +133,7 @@ pub struct InboundMessage {
 }
 
 impl InboundMessage {
+    /// A message with only text.
     pub fn text(text: impl Into<String>) -> Self {
         Self { text: text.into(), ..Self::default() }
     }

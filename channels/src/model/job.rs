@@ -24,6 +24,8 @@ pub enum Job {
     FetchToken,
     /// Checks the credentials and the account. Ends with [`Outcome::Checked`].
     Check,
+    /// Registers the webhook URL, where the provider has an API for that. Ends with [`Outcome::Finished`].
+    Register,
     /// Ends with [`Outcome::Forwarded`].
     Forward(Box<Forward>),
 }
@@ -144,6 +146,7 @@ pub struct Download {
 }
 
 impl Download {
+    /// A plain download that keeps what the webhook said about the file.
     #[must_use]
     pub fn new(request: Request, media: &MediaRef) -> Self {
         let (name, mime) = (media.name.clone(), media.mime.clone());
@@ -188,10 +191,12 @@ pub struct Finding {
 }
 
 impl Finding {
+    /// A step that passed.
     pub fn passed(text: impl Into<String>) -> Self {
         Self { text: text.into(), fix: None }
     }
 
+    /// A step that failed, with its fix.
     pub fn failed(text: impl Into<String>, fix: impl Into<String>) -> Self {
         Self { text: text.into(), fix: Some(fix.into()) }
     }

@@ -132,7 +132,7 @@ pub enum PartBody {
     },
     /// Native content. The ids of choices and of answering actions are already button payloads, which
     /// [`payload::decode`](crate::render::payload::decode) reads; form fields keep their ids. The text is
-    /// empty only for cards whose [`CardLimits::text`](super::CardLimits::text) is 0.
+    /// empty only where the limit for it is 0.
     Content {
         text: String,
         content: Content,
@@ -162,6 +162,7 @@ pub enum Fallback {
 }
 
 impl Fallback {
+    /// Its name in stored data, the API and metrics.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

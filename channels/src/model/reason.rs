@@ -35,6 +35,7 @@ impl ErrorClass {
         matches!(self, Self::RateLimited | Self::Transient | Self::UnknownOutcome | Self::AuthExpired)
     }
 
+    /// Its name in stored data, the API and metrics.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -68,15 +69,18 @@ pub struct Reason {
 }
 
 impl Reason {
+    /// A reason without a code or fix.
     pub fn new(class: ErrorClass, text: impl Into<String>) -> Self {
         Self { class, code: None, text: text.into(), fix: None, retry_after: None }
     }
 
+    /// Adds the provider's error code.
     #[must_use]
     pub fn code(self, code: impl ToString) -> Self {
         Self { code: Some(code.to_string()), ..self }
     }
 
+    /// Adds what the operator can do.
     #[must_use]
     pub fn fix(self, fix: impl Into<String>) -> Self {
         Self { fix: Some(fix.into()), ..self }

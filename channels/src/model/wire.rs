@@ -20,6 +20,7 @@ pub struct RawRequest {
 }
 
 impl RawRequest {
+    /// The value of a header, if it is text.
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
         self.headers.get(name)?.to_str().ok()
@@ -79,6 +80,7 @@ impl Response {
         Self { status: StatusCode::OK, headers, body: body.into() }
     }
 
+    /// The value of a header, if it is text.
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
         self.headers.get(name)?.to_str().ok()
@@ -161,18 +163,22 @@ impl FileCipher {
 }
 
 impl Request {
+    /// A request without headers or body.
     pub fn new(method: Method, url: impl Into<String>) -> Self {
         Self { method, url: url.into(), headers: Vec::new(), body: Body::Empty, delivers: false }
     }
 
+    /// A GET request.
     pub fn get(url: impl Into<String>) -> Self {
         Self::new(Method::GET, url)
     }
 
+    /// A POST request without a body yet.
     pub fn post(url: impl Into<String>) -> Self {
         Self::new(Method::POST, url)
     }
 
+    /// Adds a header.
     #[must_use]
     pub fn header(mut self, name: &str, value: impl Into<String>) -> Self {
         self.headers.push((name.to_ascii_lowercase(), value.into()));
@@ -185,6 +191,7 @@ impl Request {
         self.headers.iter().find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
     }
 
+    /// Adds a bearer token.
     #[must_use]
     pub fn bearer(self, token: &str) -> Self {
         self.header("authorization", format!("Bearer {token}"))
@@ -196,16 +203,19 @@ impl Request {
         Self { delivers: true, ..self }
     }
 
+    /// Sets the body and its type.
     #[must_use]
     pub fn bytes(self, content_type: &str, body: impl Into<Bytes>) -> Self {
         Self { body: Body::Bytes(body.into()), ..self.header("content-type", content_type) }
     }
 
+    /// Sets a JSON body.
     #[must_use]
     pub fn json(self, body: &Value) -> Self {
         self.bytes("application/json", body.to_string())
     }
 
+    /// Sets a URL-encoded form as the body.
     #[must_use]
     pub fn form(self, fields: &[(&str, &str)]) -> Self {
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
