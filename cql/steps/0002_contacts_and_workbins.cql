@@ -1,4 +1,4 @@
--- Adds two tables, which stay empty below storage level 3. Earlier releases run beside them.
+-- Adds four tables, which stay empty below storage level 3. Earlier releases run beside them.
 
 -- The contact directory: profiles, identifiers, history, notes and items. The first byte of the partition key
 -- is the kind of row. Profiles are rewritten, so their versions should be compacted soon.
@@ -34,3 +34,38 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.workbins (
   AND speculative_retry = 'MIN(99p,20ms)'
   AND default_time_to_live = 0
   AND comment = 'parked conversations by workbin';
+
+-- The latest conversation and the flags of each address on a messaging channel. Every inbound message reads
+-- one partition. Rows are rewritten but never deleted.
+CREATE TABLE IF NOT EXISTS ${keyspace}.channel_addresses (
+    address blob,
+    item blob,
+    body blob,
+    PRIMARY KEY (address, item)
+) WITH CLUSTERING ORDER BY (item ASC)
+  AND compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': '2', 'max_threshold': '32'}
+  AND gc_grace_seconds = 864000
+  AND caching = {'keys': 'ALL', 'rows_per_partition': 'NONE'}
+  AND read_repair = 'BLOCKING'
+  AND speculative_retry = 'MIN(99p,20ms)'
+  AND default_time_to_live = 0
+  AND comment = 'threads and flags of channel addresses';
+
+-- Encrypted parts of long SMS messages, by channel and hour. A row is deleted once its message is complete.
+-- The options are those of wakeups: a row that reappears only causes a duplicate, which is recognized.
+CREATE TABLE IF NOT EXISTS ${keyspace}.sms_parts (
+    bucket blob,
+    part blob,
+    body blob,
+    PRIMARY KEY (bucket, part)
+) WITH CLUSTERING ORDER BY (part ASC)
+  AND compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': '2', 'max_threshold': '32',
+                    'tombstone_threshold': '0.01', 'tombstone_compaction_interval': '600',
+                    'unchecked_tombstone_compaction': 'true'}
+  AND gc_grace_seconds = 600
+  AND memtable_flush_period_in_ms = 300000
+  AND caching = {'keys': 'ALL', 'rows_per_partition': 'NONE'}
+  AND read_repair = 'BLOCKING'
+  AND speculative_retry = 'MIN(99p,20ms)'
+  AND default_time_to_live = 0
+  AND comment = 'parts of long SMS messages';

@@ -32,6 +32,8 @@ pub const fn columns(table: Table) -> (&'static str, &'static str, &'static str)
         Table::Config => ("config", "kind", "version"),
         Table::Contacts => ("contacts", "subject", "item"),
         Table::Workbins => ("workbins", "workbin", "due"),
+        Table::ChannelAddresses => ("channel_addresses", "address", "item"),
+        Table::SmsParts => ("sms_parts", "bucket", "part"),
     }
 }
 

@@ -37,7 +37,9 @@ impl Shape {
             | Table::RecordIndex
             | Table::Config
             | Table::Contacts
-            | Table::Workbins => false,
+            | Table::Workbins
+            | Table::ChannelAddresses
+            | Table::SmsParts => false,
         };
         let shape = || Self { table: slice.table, from: slice.from.clone(), to: slice.to.clone() };
         (is_common && !slice.reverse).then(shape)

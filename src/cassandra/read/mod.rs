@@ -134,6 +134,7 @@ impl Gather {
             | Table::Wakeups
             | Table::RecordIndex
             | Table::Workbins => 128,
+            Table::ChannelAddresses | Table::SmsParts => 256,
         };
         Self {
             rows: Vec::new(),

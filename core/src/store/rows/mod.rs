@@ -44,11 +44,15 @@ pub enum Table {
     Contacts,
     /// `(workbin) / due, session, seq`: the conversations that are parked in a workbin.
     Workbins,
+    /// `(hash of channel and address) / flags or latest`: an address's flags and latest conversation.
+    ChannelAddresses,
+    /// `(channel, hour) / part`: parts of long SMS messages that wait for the others.
+    SmsParts,
 }
 
 impl Table {
     /// Every table, in the order of the schema.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 14] = [
         Self::Cluster,
         Self::Fences,
         Self::Heads,
@@ -61,6 +65,8 @@ impl Table {
         Self::Config,
         Self::Contacts,
         Self::Workbins,
+        Self::ChannelAddresses,
+        Self::SmsParts,
     ];
 
     /// Whether rows of this table may be written again with other content, so that timestamps decide.
@@ -227,7 +233,7 @@ pub trait Rows: Send + Sync + 'static {
     /// Protocol rule 4: stores the fence of an incarnation; number 0 fences the whole generation.
     fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>>;
 
-    /// Compare and set of one row, for `cluster` and `config` only, never on the message path.
+    /// Compare and set of one row, for `cluster`, `config` and an address's flags; never on the message path.
     /// `expected` is the content the row must have, `None` that it must be absent.
     fn compare_and_set(
         &self,

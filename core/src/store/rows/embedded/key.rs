@@ -26,6 +26,8 @@ pub(super) const fn tag(table: Table) -> u8 {
         Table::Config => 10,
         Table::Contacts => 11,
         Table::Workbins => 12,
+        Table::ChannelAddresses => 13,
+        Table::SmsParts => 14,
     }
 }
 
