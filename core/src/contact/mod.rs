@@ -4,6 +4,7 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `identifier`, `policy` | Normalized identifiers; which attributes yield them under a configuration |
+//! | `address` | A customer's address on a messaging channel |
 //! | `names` | The words by which staff find a contact |
 //! | `profile` | The stored values: profile, link, note and item |
 //! | `view` | A [`Contact`]: a profile together with the profiles that were merged into it |
@@ -11,6 +12,7 @@
 //! | [`edit`], [`merge`] | Changes to profiles |
 //! | `request`, `validate` | What the directory is asked, with its results and errors; the checks of input |
 
+mod address;
 pub mod edit;
 mod identifier;
 pub mod limits;
@@ -25,6 +27,7 @@ mod tests;
 mod validate;
 mod view;
 
+pub use address::ChannelAddress;
 pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
 pub use policy::{Policy, search_identifiers};
 pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};

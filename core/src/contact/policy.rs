@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, limits};
+use super::{
+    ChannelAddress, Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, limits,
+};
 use crate::center::{Center, Contacts};
 use crate::text::normalize::fold;
 use crate::types::{SessionId, Time};
@@ -51,6 +53,31 @@ impl<'a> Policy<'a> {
             IdentifierKind::Phone => attribute(kind, "phone"),
         };
         self.kinds().filter_map(identifier).collect()
+    }
+
+    /// Adds the verified identifiers of a customer's addresses on a channel, and keeps the strongest first.
+    pub fn add_addresses<'t>(
+        &self,
+        identifiers: &mut Vec<Identifier>,
+        channel: &str,
+        addresses: impl IntoIterator<Item = &'t String>,
+    ) {
+        let Some(kind) = self.center.configured_channel(channel).map(|channel| channel.kind()) else {
+            return;
+        };
+        let mut all: Vec<Identifier> = Vec::new();
+        let addresses = addresses.into_iter().filter_map(|address| ChannelAddress::new(kind, address));
+        let verified = addresses.flat_map(|address| address.identifiers(channel));
+        for identifier in
+            verified.filter(|identifier| !self.is_ignored(identifier)).chain(identifiers.drain(..))
+        {
+            let is_used = self.kinds().any(|used| used == identifier.kind);
+            if is_used && !all.iter().any(|known| known.is_same(&identifier)) {
+                all.push(identifier);
+            }
+        }
+        all.sort_by_key(|identifier| self.kinds().position(|kind| kind == identifier.kind));
+        *identifiers = all;
     }
 
     /// What the directory needs to know of a conversation.

@@ -1,0 +1,246 @@
+//! The rows of `channel_addresses`, and the ids that are derived from addresses and providers' ids. Keys and
+//! ids are keyed hashes, so they hold no personal data. Everything here is part of the storage format.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+
+use crate::center::messaging::ChannelKind;
+use crate::codec::{Fields, Row, Store, Writer};
+use crate::contact::ChannelAddress;
+use crate::store::contacts::Hasher;
+use crate::store::reading;
+use crate::store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table, WriteError};
+use crate::types::{MessageId, SessionId, Time};
+
+const VERSION: u8 = 1;
+const FLAGS: Bytes = Bytes::from_static(b"flags");
+const LATEST: Bytes = Bytes::from_static(b"latest");
+/// The ids of clients have no spaces, so they never collide with derived ones.
+const ID_PREFIX: &str = "channel ";
+/// Attempts to change flags while others change them too.
+const SWAP_TRIES: usize = 8;
+
+/// The id of the event that stores a provider's message, or that records the sending of ours.
+#[must_use]
+pub fn message_id(hasher: &Hasher, channel: &str, provider_id: &str) -> MessageId {
+    event_id(hasher, &[channel, provider_id])
+}
+
+/// The id of a provider's event that these parts identify.
+#[must_use]
+pub fn event_id(hasher: &Hasher, parts: &[&str]) -> MessageId {
+    let parts: Vec<&[u8]> = parts.iter().map(|part| part.as_bytes()).collect();
+    MessageId(format!("{ID_PREFIX}{:032x}", hasher.hash("channel event", &parts)))
+}
+
+/// Whether an id is derived from a provider's. Such ids have one scope per session, whoever wrote the event.
+#[must_use]
+pub fn is_channel_id(id: &MessageId) -> bool {
+    id.0.starts_with(ID_PREFIX)
+}
+
+/// The latest known conversation of an address. A later one may exist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct Latest {
+    /// The first conversation of the thread.
+    #[store(1)]
+    pub thread: SessionId,
+    #[store(2)]
+    pub session: SessionId,
+    /// Counted from 0.
+    #[store(3, default)]
+    pub position: u32,
+}
+
+/// What outlives the conversations of an address.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct AddressFlags {
+    pub opted_out: bool,
+    /// An expired block is never returned.
+    pub block: Option<Block>,
+}
+
+/// Staff have blocked an address.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Block {
+    #[store(1)]
+    pub until: Time,
+    /// Who placed it, such as `agent:ann`.
+    #[store(2, default)]
+    pub by: String,
+}
+
+/// The value of the `flags` row.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct StoredFlags {
+    #[store(1)]
+    pub opted_out: bool,
+    /// The time of the last opt-out or opt-in.
+    #[store(2, default)]
+    pub consent_at: Time,
+    /// The ids of the latest opt-outs and opt-ins, oldest first.
+    #[store(3)]
+    pub signals: Vec<String>,
+    #[store(4)]
+    pub block: Option<Block>,
+}
+
+/// The partition of one address, as it was read.
+#[derive(Clone, Debug)]
+pub struct AddressRows {
+    pub address: ChannelAddress,
+    pub latest: Option<Latest>,
+    pub flags: StoredFlags,
+    partition: Bytes,
+    stored_flags: Option<Bytes>,
+}
+
+/// A read or write of `channel_addresses` failed, and may be retried.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum AddressError {
+    #[error(transparent)]
+    Read(#[from] ReadError),
+    #[error(transparent)]
+    Write(#[from] WriteError),
+    #[error("the address's flags are being changed concurrently")]
+    Contended,
+}
+
+/// Reads and writes `channel_addresses`. Any node may do both.
+#[derive(Clone)]
+pub struct AddressBook {
+    rows: Arc<dyn Rows>,
+    hasher: Hasher,
+}
+
+impl AddressFlags {
+    /// The flags of a customer with several addresses.
+    #[must_use]
+    pub fn of(rows: &[AddressRows], now: Time) -> Self {
+        let blocks = rows.iter().filter_map(|rows| rows.flags.block.as_ref());
+        Self {
+            opted_out: rows.iter().any(|rows| rows.flags.opted_out),
+            block: blocks.filter(|block| block.until > now).max_by_key(|block| block.until).cloned(),
+        }
+    }
+}
+
+impl AddressBook {
+    /// The address book of a store.
+    #[must_use]
+    pub fn new(rows: Arc<dyn Rows>, hasher: Hasher) -> Self {
+        Self { rows, hasher }
+    }
+
+    /// The first conversation of the thread that this address would begin.
+    #[must_use]
+    pub fn first_conversation(&self, channel: &str, address: &ChannelAddress) -> SessionId {
+        SessionId(self.hash("channel thread", channel, address))
+    }
+
+    /// Reads the partitions of these addresses in parallel. Each address is followed by its alternative form,
+    /// and none is listed twice.
+    pub async fn read(
+        &self,
+        channel: &str,
+        addresses: &[ChannelAddress],
+    ) -> Result<Vec<AddressRows>, AddressError> {
+        let mut reads = Vec::new();
+        let mut forms: Vec<ChannelAddress> = Vec::new();
+        for address in addresses {
+            for form in std::iter::once(address.clone()).chain(address.alternative()) {
+                if !forms.contains(&form) {
+                    forms.push(form.clone());
+                    reads.push(self.read_one(channel, form));
+                }
+            }
+        }
+        futures_util::future::try_join_all(reads).await
+    }
+
+    /// The flags of an address as the provider wrote it. An invalid address has none.
+    pub async fn flags(
+        &self,
+        (channel, kind): (&str, ChannelKind),
+        address: &str,
+        now: Time,
+    ) -> Result<AddressFlags, AddressError> {
+        let address = ChannelAddress::new(kind, address);
+        Ok(AddressFlags::of(&self.read(channel, address.as_slice()).await?, now))
+    }
+
+    /// Stores the `latest` row of these addresses. Its timestamp is the position, so it never moves back.
+    pub async fn store_latest(&self, rows: &[&AddressRows], latest: Latest) -> Result<(), AddressError> {
+        let put = |rows: &&AddressRows| Mutation::Put {
+            table: Table::ChannelAddresses,
+            partition: rows.partition.clone(),
+            clustering: LATEST,
+            value: encode(&latest),
+            timestamp: i64::from(latest.position) + 1,
+        };
+        let mutations: Vec<Mutation> = rows.iter().map(put).collect();
+        if mutations.is_empty() {
+            return Ok(());
+        }
+        Ok(self.rows.write(Batch { mutations }).await?)
+    }
+
+    /// Changes the flags by compare-and-set, and updates `rows`. Nothing is written if `change` changes nothing.
+    pub async fn change_flags(
+        &self,
+        rows: &mut AddressRows,
+        change: impl Fn(&mut StoredFlags) + Send,
+    ) -> Result<(), AddressError> {
+        for _ in 0..SWAP_TRIES {
+            let mut flags = rows.flags.clone();
+            change(&mut flags);
+            if flags == rows.flags {
+                return Ok(());
+            }
+            let (key, value) = ((rows.partition.clone(), FLAGS), encode(&flags));
+            let expected = rows.stored_flags.clone();
+            match self.rows.compare_and_set(Table::ChannelAddresses, key, expected, value.clone()).await? {
+                Swap::Won => {
+                    (rows.flags, rows.stored_flags) = (flags, Some(value));
+                    return Ok(());
+                }
+                Swap::Lost(current) => {
+                    rows.flags = current.as_deref().map(decode).transpose()?.unwrap_or_default();
+                    rows.stored_flags = current;
+                }
+            }
+        }
+        Err(AddressError::Contended)
+    }
+
+    async fn read_one(&self, channel: &str, address: ChannelAddress) -> Result<AddressRows, AddressError> {
+        let partition = Bytes::copy_from_slice(&self.hash("channel address", channel, &address));
+        let table = Table::ChannelAddresses;
+        let stored = reading::partition(&*self.rows, table, partition.clone(), Bytes::new()).await?;
+        let value = |key: Bytes| stored.iter().find(|row| row.clustering == key).map(|row| row.value.clone());
+        let stored_flags = value(FLAGS);
+        Ok(AddressRows {
+            address,
+            latest: value(LATEST).as_deref().map(decode).transpose()?,
+            flags: stored_flags.as_deref().map(decode).transpose()?.unwrap_or_default(),
+            partition,
+            stored_flags,
+        })
+    }
+
+    fn hash(&self, purpose: &str, channel: &str, address: &ChannelAddress) -> [u8; 16] {
+        self.hasher.hash(purpose, &[channel.as_bytes(), address.key().as_bytes()]).to_be_bytes()
+    }
+}
+
+fn encode(value: &impl Row<Store>) -> Bytes {
+    let mut out = Vec::new();
+    Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(value));
+    out.into()
+}
+
+fn decode<T: Row<Store>>(value: &[u8]) -> Result<T, ReadError> {
+    let decoded = Fields::<Store>::read(VERSION, value).and_then(|row| row.flatten());
+    decoded.map_err(|error| ReadError(format!("a row of a channel address cannot be decoded: {error}")))
+}
