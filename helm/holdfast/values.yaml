@@ -61,6 +61,10 @@ secrets:
   # A Secret that is mounted into every node as secrets.directory. Changes apply without a restart.
   secretName: ""
 
+# The URL at which messaging providers and customers reach the public listener, such as
+# https://chat.example.com. Channels and resume email need it; [messaging] in center.toml overrides it.
+publicUrl: ""
+
 # Uploaded files. By default they are stored next to the embedded store, or in Cassandra (up to 10 MiB each).
 files:
   # For a bucket, set settings.files.url, such as "s3://chat-files". This is the Secret with the key `key`:

@@ -37,6 +37,7 @@ fn nodes_get_secrets_a_role_and_shared_files_and_edges_do_not() {
         let source = |name| variable(pod, name).and_then(|path| volume(pod, path)).expect(name);
         assert_eq!(source("HOLDFAST_SECRETS__DIRECTORY")["secret"]["secretName"], "holdfast-secrets");
         assert_eq!(source("HOLDFAST_FILES__URL")["persistentVolumeClaim"]["claimName"], "holdfast-files");
+        assert_eq!(variable(pod, "HOLDFAST_MESSAGING__PUBLIC_URL"), Some("https://chat.example.com"));
         assert!(variable(pod, "AWS_REGION").is_some() && volume(pod, "/run/clamav").is_some());
         assert_eq!(pod.container()["envFrom"][0]["secretRef"]["name"], "more-variables");
         let account =

@@ -35,7 +35,7 @@ pub(super) fn check(center: &Center, findings: &Findings) -> Vec<Problem> {
             at.problem(format!("is one too many: unit `{unit}` may have at most {LINKS_PER_UNIT_MAX} links"))
         }));
     }
-    problems.extend(check_channels(center, findings));
+    problems.extend(check_step_templates(center, findings));
     problems
 }
 
@@ -50,16 +50,20 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
              be parked; set async = true"
         )))
     });
-    channels.collect()
+    let emails = |name: &String| center.services.get(name).is_some_and(|s| s.asynchronous.resume_email);
+    let services = findings.references.tables("service").filter(|(name, _)| emails(name));
+    let needs_url = findings.references.tables("channel").chain(services).next();
+    let url = needs_url.filter(|_| center.messaging.is_none()).map(|(_, at)| {
+        at.problem(
+            "needs a public URL: add [messaging] with `public_url`, unless every node has the setting \
+             messaging.public_url (the chart's publicUrl)",
+        )
+    });
+    channels.chain(url).collect()
 }
 
-fn check_channels(center: &Center, findings: &Findings) -> Vec<Problem> {
+fn check_step_templates(center: &Center, findings: &Findings) -> Vec<Problem> {
     let mut problems = Vec::new();
-    if center.messaging.is_none() {
-        problems.extend(findings.references.tables("channel").next().map(|(_, at)| {
-            at.problem("requires the table [messaging] with `public_url`, from which webhook URLs are built")
-        }));
-    }
     let templates = || center.channels.values().flat_map(|channel| channel.templates.keys());
     for (name, at) in findings.references.tables("flow") {
         let steps = center.flows.get(name).into_iter().flat_map(|flow| &flow.steps);
@@ -75,11 +79,7 @@ fn check_channels(center: &Center, findings: &Findings) -> Vec<Problem> {
 }
 
 fn check_resume_email(center: &Center, service: &Service) -> Option<String> {
-    let needs = [
-        (service.asynchronous.enabled, "async = true"),
-        (center.mail.is_some(), "the table [mail]"),
-        (center.messaging.is_some(), "the table [messaging] with `public_url`"),
-    ];
+    let needs = [(service.asynchronous.enabled, "async = true"), (center.mail.is_some(), "the table [mail]")];
     let missing: Vec<_> = needs.iter().filter(|(present, _)| !present).map(|(_, what)| *what).collect();
     (service.asynchronous.resume_email && !missing.is_empty())
         .then(|| format!("requires {}", missing.join(" and ")))

@@ -42,4 +42,4 @@ pub use config::secrets::read_secret_files;
 pub use history::records::{is_cursor, matches as record_matches};
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
 pub use start::edge::start_edge;
-pub use start::{Options, Shards, StartError, start, start_reaching, start_with};
+pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching, start_with};

@@ -3,6 +3,7 @@ store: cassandra
 cassandra: {contactPoints: [demo-dc1-service], datacenter: dc1}
 center: {secretName: holdfast-center}
 secrets: {secretName: holdfast-secrets}
+publicUrl: https://chat.example.com
 files: {existingClaim: holdfast-files}
 caBundle: {configMapName: company-ca}
 proxy: {url: "http://proxy.example.com:3128", noProxy: [.corp.example.com]}

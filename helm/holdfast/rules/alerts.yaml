@@ -189,6 +189,14 @@ groups:
           summary: File uploads are failing.
           description: 'The file store or virus scanner of {{ $labels.job }} is unavailable: {{ $labels.result }}.'
           runbook_url: docs/runbook/alerts.md#holdfastfilesaway
+      - alert: HoldfastDeliveryFailing
+        expr: max by (namespace, job, kind, name, reason) (max_over_time(holdfast_delivery_failing[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A channel, webhook or push service needs attention.
+          description: 'The {{ $labels.kind }} {{ $labels.name }} of {{ $labels.job }}: {{ $labels.reason }}.'
+          runbook_url: docs/runbook/alerts.md#holdfastdeliveryfailing
       - alert: HoldfastFilesRunOut
         expr: process_open_fds / process_max_fds > 0.8 and on (namespace, job, instance) holdfast_build_info
         for: 10m

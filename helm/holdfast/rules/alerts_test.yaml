@@ -296,6 +296,17 @@ tests:
         eval_time: 100m
         exp_samples:
           - {labels: '{alertname="HoldfastReleasesMixed", severity="warning", job="bad"}', value: 1}
+  - name: a channel with rejected credentials, and a webhook that fails for a minute
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_delivery_failing{kind="channel",name="wa",reason="credentials_rejected",job="bad"}', values: 1+0x60}
+      - {series: 'holdfast_delivery_failing{kind="webhook",name="crm",reason="circuit_open",job="good"}', values: 0+0x8 1 0+0x50}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="HoldfastDeliveryFailing", severity="warning", job="bad"}', value: 1}
   - name: a node that missed a version of the center
     interval: 1m
     input_series:

@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 67] = [
+pub const KEYS: [Key; 68] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -319,6 +319,12 @@ pub const KEYS: [Key; 67] = [
         "",
         "path of a directory",
         "Files for `file:NAME` references in center.toml, reloaded on change. See docs/guides/secrets.md.",
+    ),
+    key(
+        "messaging.public_url",
+        "",
+        "URL, such as https://chat.example.com",
+        "Where providers and customers reach the public listener, unless center.toml has `[messaging]`.",
     ),
 ];
 

@@ -291,7 +291,7 @@ impl Reading {
         let (node, store, log) = (self.section("node"), self.section("store"), self.section("log"));
         let (create, files) = (self.section("create"), self.section("files"));
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
-        let secrets = self.section("secrets");
+        let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -305,6 +305,7 @@ impl Reading {
             cluster: cluster?,
             files: files?,
             secrets: secrets?,
+            messaging: messaging?,
             files_key: None,
             secret: None,
             edge_secret: None,
@@ -351,7 +352,7 @@ fn siblings(key: &str) -> String {
         .map(|known| known.path)
         .collect();
     if near.is_empty() {
-        return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets"
+        return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets, messaging"
             .to_owned();
     }
     near.join(", ")

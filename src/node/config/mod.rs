@@ -55,6 +55,9 @@ pub struct Settings {
     /// Where the secrets of the contact center configuration are.
     #[serde(default)]
     pub secrets: Secrets,
+    /// The default of `[messaging]` in the contact center configuration.
+    #[serde(default)]
+    pub messaging: Messaging,
     /// The key of their bucket, from `files.key_file` or `HOLDFAST_FILES__KEY`. Never printed.
     #[serde(skip)]
     pub files_key: Option<SecretString>,
@@ -76,6 +79,25 @@ pub struct Secrets {
     /// The directory in which `file:NAME` references are resolved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub directory: Option<PathBuf>,
+}
+
+/// The default of `[messaging]` in the contact center configuration.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Messaging {
+    /// The URL at which providers and customers reach the public listener.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub public_url: Option<String>,
+}
+
+impl Settings {
+    /// The settings that complete the contact center configuration.
+    #[must_use]
+    pub fn local(&self) -> crate::shard::LocalSettings {
+        crate::shard::LocalSettings {
+            secret_directory: self.secrets.directory.clone(),
+            public_url: self.messaging.public_url.as_ref().map(|url| url.trim_end_matches('/').to_owned()),
+        }
+    }
 }
 
 /// Who this process is.

@@ -18,6 +18,7 @@ pub fn check(settings: &Settings) -> Vec<Problem> {
     check_ranges(settings, &mut problems);
     check_listeners(settings, &mut problems);
     check_secrets(settings, &mut problems);
+    check_public_url(settings, &mut problems);
     // An edge rejects store settings altogether, in `role`.
     if settings.node.role == Role::Node {
         cassandra::check(settings, &mut problems);
@@ -176,6 +177,18 @@ fn check_listener(
 pub(super) fn require_file(key: &'static str, file: &Path, problems: &mut Vec<Problem>) {
     if !file.is_file() {
         problems.push((key, format!("{} is not a file", file.display())));
+    }
+}
+
+fn check_public_url(settings: &Settings, problems: &mut Vec<Problem>) {
+    let is_valid = |url: &str| {
+        (url.starts_with("https://") || url.starts_with("http://"))
+            && !url.contains(['?', '#', '@', ' '])
+            && reqwest::Url::parse(url).is_ok()
+    };
+    if settings.messaging.public_url.as_deref().is_some_and(|url| !is_valid(url)) {
+        let expected = "must be a URL without a query or credentials, such as https://chat.example.com";
+        problems.push(("messaging.public_url", expected.to_owned()));
     }
 }
 

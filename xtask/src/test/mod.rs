@@ -45,6 +45,9 @@ pub struct Args {
     filter: Vec<String>,
 }
 
+/// The test targets of the crates in `channels`.
+const CHANNEL_TESTS: [&str; 2] = ["--test=adapters", "--test=simulator"];
+
 /// The minutes that each part took.
 type Minutes = Vec<(&'static str, Duration)>;
 
@@ -97,6 +100,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     part("unit and property tests", &mut cargo(&["test", "--workspace", "--lib", "--bins"]))?;
     part("repository checks", &mut cargo(&["test", "--workspace", "--test", "tidy"]))?;
     part("fuzz corpus", &mut cargo(&["test", "--workspace", "--test", "fuzz"]))?;
+    part("channel adapters", &mut cargo(&[&["test", "--workspace"], &CHANNEL_TESTS[..]].concat()))?;
     rules()?;
     part("the cluster", &mut cargo(&["test", "--workspace", "--test", "link", "--test", "contract"]))?;
     part("end-to-end tests", &mut cargo(&["test", "--workspace", "--test", "it"]))?;

@@ -89,7 +89,7 @@ pub struct Center {
     /// A link from the contact panel to another system.
     #[key(named(), name = "crm_link")]
     pub crm_links: BTreeMap<String, crm_link::CrmLink>,
-    /// Settings of all channels and notifications.
+    /// Settings of all channels and notifications. It overrides the process setting `messaging.public_url`.
     #[key(nested::<messaging::Messaging>())]
     pub messaging: Option<messaging::Messaging>,
     /// An account at a messaging provider. Its name is part of its conversations' IDs, so do not rename it.

@@ -9,6 +9,7 @@ use parking_lot::Mutex;
 
 use super::former::{Former, Wanted};
 use super::secrets::SecretDirectory;
+use crate::center::messaging::Messaging;
 use crate::center::{Center, Person, Queue, SecretFiles, Service};
 use crate::masking::Masks;
 use crate::runtime::watch;
@@ -39,6 +40,8 @@ struct Known {
     /// The same with its secrets resolved and the people who signed in through a provider.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
+    /// From the process settings, for a configuration without `[messaging]`.
+    default_messaging: Option<Messaging>,
     /// Why a secret is unavailable, by key.
     secret_errors: Arc<BTreeMap<String, String>>,
     /// The masks of each service of the active version.
@@ -71,6 +74,7 @@ impl Known {
     fn settle(&mut self) {
         let mut current = self.declared.with_people(&self.people);
         self.secret_errors = Arc::new(current.resolve_secrets(&self.secret_files));
+        current.messaging = current.messaging.or_else(|| self.default_messaging.clone());
         self.current = Arc::new(current);
     }
 
@@ -129,6 +133,11 @@ impl Centers {
             renewed: watch::channel(0).0,
             hours: Mutex::default(),
         }
+    }
+
+    /// Sets the public URL of versions that are added later and name none.
+    pub fn set_default_public_url(&self, url: Option<String>) {
+        self.change(|known| known.default_messaging = url.map(|public_url| Messaging { public_url }));
     }
 
     fn change<R>(&self, change: impl FnOnce(&mut Known) -> R) -> R {

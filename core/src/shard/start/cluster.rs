@@ -1,13 +1,12 @@
 //! Starts a node of a cluster: a router over all nodes, what serves the others, and a tenure that joins the map and works the
 //! shards that it is granted. Never owns a shard before the map says so.
 
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_ownership::Join;
 
-use super::{StartError, services};
+use super::{LocalSettings, StartError, services};
 use crate::limits;
 use crate::runtime::{Runtime, mpsc, oneshot};
 use crate::shard::api::StaffRouter;
@@ -40,8 +39,7 @@ pub struct Ports {
     pub takeover_log: Arc<TakeoverLog>,
     /// The way to systems outside.
     pub outside: Arc<dyn OutboundPort>,
-    /// Where `file:NAME` references are resolved.
-    pub secret_directory: Option<PathBuf>,
+    pub local: LocalSettings,
 }
 
 /// What a node of a cluster is told.
@@ -86,7 +84,7 @@ pub async fn start_many(
     let seen: Arc<MapOwners> = owners.clone();
     let away = PeerShards::new(runtime.clone(), member.shards, (Arc::new(seen.clone()), ports.peers.clone()));
     let cluster = (member.shards, member.secret);
-    let services = services((runtime.clone(), rows), cluster, Arc::new(away), ports.secret_directory).await?;
+    let services = services((runtime.clone(), rows), cluster, Arc::new(away), ports.local).await?;
     let levels = Levels::of(services.runtime.clone(), ports.ownership_log.clone());
     let services =
         NodeServices { takeover_log: ports.takeover_log, outside: ports.outside, levels, ..services };

@@ -91,10 +91,19 @@ pub async fn start_with(
     rows: Arc<dyn Rows>,
     options: Options,
 ) -> Result<Shards, StartError> {
-    start_reaching(runtime, rows, options, Arc::new(NoOutbound), None).await
+    start_reaching(runtime, rows, options, Arc::new(NoOutbound), LocalSettings::default()).await
 }
 
-/// The same with access to external systems and a directory of secrets.
+/// The process settings that complete the configuration on one node.
+#[derive(Clone, Debug, Default)]
+pub struct LocalSettings {
+    /// Where `file:NAME` references are resolved.
+    pub secret_directory: Option<PathBuf>,
+    /// Applies if the configuration has no `[messaging]`.
+    pub public_url: Option<String>,
+}
+
+/// The same with access to external systems, and local settings.
 ///
 /// # Errors
 /// When the store gives no certain answer or belongs to a differently configured cluster.
@@ -103,14 +112,14 @@ pub async fn start_reaching(
     rows: Arc<dyn Rows>,
     options: Options,
     outside: Arc<dyn OutboundPort>,
-    secret_directory: Option<PathBuf>,
+    local: LocalSettings,
 ) -> Result<Shards, StartError> {
     let shards = options.shards;
     let secret = [runtime.random().to_be_bytes(), runtime.random().to_be_bytes()].concat();
     let secret: [u8; 32] = secret.try_into().expect("twice 16 bytes are 32");
     let cluster = generation::generation(&*rows, shards, secret).await?;
     let (ports, away) = ((runtime.clone(), rows.clone()), Arc::new(NoRemoteShards));
-    let services = services(ports, (shards, cluster.secret), away, secret_directory).await?;
+    let services = services(ports, (shards, cluster.secret), away, local).await?;
     let services = NodeServices { outside, ..services };
     let incarnation = FenceKey { generation: cluster.generation, number: INCARNATION };
     let fence_checks = FenceChecks::start(&runtime, rows, incarnation, options.fence_checks);
@@ -145,9 +154,10 @@ pub async fn services(
     (runtime, rows): (Arc<dyn Runtime>, Arc<dyn Rows>),
     (shards, secret): (u16, [u8; 32]),
     away: Arc<dyn RemoteShards>,
-    secret_directory: Option<PathBuf>,
+    local: LocalSettings,
 ) -> Result<NodeServices, StartError> {
-    let centers = Arc::new(Centers::new(SecretDirectory::new(secret_directory, &runtime)));
+    let centers = Arc::new(Centers::new(SecretDirectory::new(local.secret_directory, &runtime)));
+    centers.set_default_public_url(local.public_url);
     versions::load(&*rows, &centers).await.map_err(StartError::Config)?;
     responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
     let access = Arc::new(Access::default());

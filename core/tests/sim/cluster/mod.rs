@@ -153,7 +153,7 @@ impl Cluster {
             peers,
             takeover_log: TakeoverLog::new(process.clone()),
             outside,
-            secret_directory: None,
+            local: holdfast_core::shard::LocalSettings::default(),
         }
     }
 

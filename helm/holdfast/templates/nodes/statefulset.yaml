@@ -77,6 +77,9 @@ spec:
             {{- if .Values.files.existingClaim }}
             {{- include "holdfast.env" (list "files.url" "/var/lib/holdfast-files") | trim | nindent 12 }}
             {{- end }}
+            {{- with .Values.publicUrl }}
+            {{- include "holdfast.env" (list "messaging.public_url" .) | trim | nindent 12 }}
+            {{- end }}
             {{- if (.Values.secrets).secretName }}
             {{- include "holdfast.env" (list "secrets.directory" "/etc/holdfast/secrets") | trim | nindent 12 }}
             {{- end }}

@@ -147,8 +147,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         runtime: ground.runtime.clone(),
     });
     let outside = Arc::new(Outbound::new(ground.runtime.clone()));
-    let secret_directory = settings.secrets.directory.clone();
-    let ports = Ports { ownership_log, peers, takeover_log, outside, secret_directory };
+    let ports = Ports { ownership_log, peers, takeover_log, outside, local: settings.local() };
     let many = start_many((ground.runtime.clone(), ground.rows), ports, member).await?;
     wires.served.serves(many.serve.clone(), None);
     wires

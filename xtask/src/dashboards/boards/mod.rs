@@ -2,6 +2,7 @@
 //! with its unit, what it tells, and its queries with the names of their lines. Labels of the cluster are put in later.
 
 mod cassandra;
+mod messaging;
 mod node;
 mod overview;
 mod ownership;
@@ -11,5 +12,12 @@ mod sends;
 use super::panel::Board;
 
 /// All of them, in the order of the documentation.
-pub const ALL: [Board; 6] =
-    [overview::BOARD, sends::BOARD, ownership::BOARD, routing::BOARD, cassandra::BOARD, node::BOARD];
+pub const ALL: [Board; 7] = [
+    overview::BOARD,
+    sends::BOARD,
+    ownership::BOARD,
+    routing::BOARD,
+    messaging::BOARD,
+    cassandra::BOARD,
+    node::BOARD,
+];

@@ -34,7 +34,7 @@ pub struct Asynchronous {
     #[key(Duration(0..=366 * DAY), default = 30 * DAY)]
     pub reopen_within: u64,
     /// Emails unread messages, with a link to the conversation, to a web customer who has left. It requires
-    /// `async`, `[mail]` and `[messaging]`.
+    /// `async`, `[mail]` and a public URL.
     #[key(Flag)]
     pub resume_email: bool,
 }

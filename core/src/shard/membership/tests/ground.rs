@@ -205,7 +205,7 @@ async fn node_by(
         peers,
         takeover_log: takeover_log.clone(),
         outside: Arc::new(NoOutbound),
-        secret_directory: None,
+        local: crate::shard::LocalSettings::default(),
     };
     let addresses = Addresses::default();
     let me = Join { node: name.into(), addresses, zone: String::new(), level: NEWEST, nonce: Nonce(0) };

@@ -330,7 +330,8 @@ impl Fleet {
             NodeIdentity { shards: SHARDS, secret: self.secret, customers: [9; 32], me, fence_checks };
         let takeover_log = TakeoverLog::new(runtime.clone());
         let (outside, secret_directory) = (self.outside.clone(), self.secret_directory.clone());
-        let ports = Ports { ownership_log: seat, peers, takeover_log, outside, secret_directory };
+        let local = crate::shard::LocalSettings { secret_directory, public_url: None };
+        let ports = Ports { ownership_log: seat, peers, takeover_log, outside, local };
         let strait = Strait::new(self.store.clone());
         let many = start_many((runtime.clone(), strait.clone()), ports, member).await;
         let many = many.expect("the node starts");

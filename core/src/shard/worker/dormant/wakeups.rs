@@ -151,10 +151,14 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let rows = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).unwrap();
         let runtime: Arc<dyn Runtime> = Real::start();
-        let services =
-            services((runtime.clone(), rows.clone()), (1, [0; 32]), Arc::new(NoRemoteShards), None)
-                .await
-                .unwrap();
+        let services = services(
+            (runtime.clone(), rows.clone()),
+            (1, [0; 32]),
+            Arc::new(NoRemoteShards),
+            Default::default(),
+        )
+        .await
+        .unwrap();
         let fence_checks =
             FenceChecks::start(&runtime, rows, FenceKey { generation: 1, number: 1 }, CheckPace::default());
         let (_sender, inbox) = mpsc::channel(1);

@@ -1,0 +1,84 @@
+//! Messaging channels, event webhooks and notifications.
+
+use crate::dashboards::panel::{Board, Row, lines, number, stack};
+
+pub const BOARD: Board = Board {
+    name: "messaging",
+    title: "Messaging",
+    about: "Messaging channels, event webhooks, push notifications and resume email.",
+    by_node: false,
+    rows: &[
+        Row {
+            title: "Now",
+            panels: &[
+                number(
+                    ("Pending deliveries", "none"),
+                    "Conversations with events that a destination has not received yet.",
+                    &[("sum(holdfast_deliveries_pending)", "")],
+                ),
+                number(
+                    ("Failed", "none"),
+                    "Deliveries that failed permanently in the selected range.",
+                    &[(r#"sum(increase(holdfast_deliveries_total{outcome="failed"}[$__range]))"#, "")],
+                ),
+                number(
+                    ("Possibly sent twice", "none"),
+                    "Messages in the selected range that were sent again after an unknown outcome.",
+                    &[(
+                        r#"sum(increase(holdfast_deliveries_total{outcome="possibly_duplicated"}[$__range]))"#,
+                        "",
+                    )],
+                ),
+                number(
+                    ("Billable messages", "none"),
+                    "Messages and SMS segments that paid channels sent in the selected range.",
+                    &[("sum(increase(holdfast_channel_billable_messages_total[$__range]))", "")],
+                ),
+            ],
+        },
+        Row {
+            title: "Inbound",
+            panels: &[
+                stack(
+                    ("Events", "cpm"),
+                    "Events from providers per minute, by channel and outcome.",
+                    &[(
+                        "sum by (channel, outcome) (rate(holdfast_channel_inbound_events_total[$__rate_interval])) * 60",
+                        "{{channel}} {{outcome}}",
+                    )],
+                ),
+                stack(
+                    ("Webhook requests", "cpm"),
+                    "Requests from providers per minute. A steady `signature_bad` means a wrong secret or public URL.",
+                    &[(
+                        "sum by (channel, outcome) (rate(holdfast_channel_requests_total[$__rate_interval])) * 60",
+                        "{{channel}} {{outcome}}",
+                    )],
+                ),
+            ],
+        },
+        Row {
+            title: "Outbound",
+            panels: &[
+                stack(
+                    ("Attempts", "cpm"),
+                    "Delivery attempts per minute, by destination and outcome.",
+                    &[(
+                        "sum by (name, outcome) (rate(holdfast_deliveries_total[$__rate_interval])) * 60",
+                        "{{name}} {{outcome}}",
+                    )],
+                ),
+                lines(
+                    ("Pending", "none"),
+                    "Conversations with undelivered events, by destination.",
+                    &[("sum by (kind, name) (holdfast_deliveries_pending)", "{{kind}} {{name}}")],
+                ),
+                lines(
+                    ("Needs attention", "none"),
+                    "1 while a destination is failing or its credentials are about to expire.",
+                    &[("max by (name, reason) (holdfast_delivery_failing)", "{{name}} {{reason}}")],
+                ),
+            ],
+        },
+    ],
+};
