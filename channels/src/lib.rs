@@ -14,9 +14,16 @@ macro_rules! redacted_debug {
     )+};
 }
 
+pub mod apple;
+mod lenient;
 mod model;
+pub mod open;
 pub mod push;
 pub mod render;
 pub mod signature;
+pub mod sms;
+pub mod twilio;
+pub mod wechat;
+pub mod x;
 
 pub use model::*;

@@ -1,6 +1,13 @@
 //! Primitives for verifying and signing webhook requests.
 
 use aws_lc_rs::{constant_time, hmac};
+use base64::Engine as _;
+use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+
+use crate::Time;
+
+/// How far the time of a signed request may be from ours.
+const CLOCK_TOLERANCE_SECONDS: u64 = 300;
 
 /// HMAC-SHA256.
 #[must_use]
@@ -35,4 +42,21 @@ pub fn hex(bytes: &[u8]) -> String {
 pub fn from_hex(text: &str) -> Option<Vec<u8>> {
     let digit = |byte: &u8| u8::try_from(char::from(*byte).to_digit(16)?).ok();
     text.as_bytes().chunks(2).map(|pair| Some((digit(pair.first()?)? << 4) | digit(pair.get(1)?)?)).collect()
+}
+
+/// Reads Base64 with or without padding. Unused bits in the last digit are ignored, because generated keys
+/// often have some set.
+#[must_use]
+pub fn from_base64(text: &str) -> Option<Vec<u8>> {
+    const CONFIG: GeneralPurposeConfig = GeneralPurposeConfig::new()
+        .with_decode_allow_trailing_bits(true)
+        .with_decode_padding_mode(DecodePaddingMode::Indifferent);
+    const ENGINE: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::STANDARD, CONFIG);
+    ENGINE.decode(text).ok()
+}
+
+/// Whether a signed time, in Unix seconds, is within five minutes of now.
+#[must_use]
+pub fn is_recent(seconds: u64, now: Time) -> bool {
+    seconds.abs_diff(now.seconds()) <= CLOCK_TOLERANCE_SECONDS
 }

@@ -208,6 +208,21 @@ pub struct MediaRef {
     pub size: Option<u64>,
 }
 
+impl MediaRef {
+    /// A file whose kind follows from the media type that the provider claims, which may be empty.
+    #[must_use]
+    pub fn typed(locator: String, content_type: &str) -> Self {
+        let mime = content_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
+        let kind = match mime.split('/').next() {
+            Some("image") => MediaKind::Image,
+            Some("video") => MediaKind::Video,
+            Some("audio") => MediaKind::Audio,
+            _ => MediaKind::File,
+        };
+        Self { locator, kind, mime: (!mime.is_empty()).then_some(mime), ..Self::default() }
+    }
+}
+
 /// How the provider presents a file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

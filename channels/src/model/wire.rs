@@ -197,6 +197,13 @@ impl Request {
         self.header("authorization", format!("Bearer {token}"))
     }
 
+    /// Whether it goes to the scheme, host and port of `url`.
+    #[must_use]
+    pub fn has_origin_of(&self, url: &str) -> bool {
+        let origin = |url: &str| url::Url::parse(url).ok().map(|url| url.origin());
+        origin(&self.url).is_some_and(|own| Some(own) == origin(url))
+    }
+
     /// Marks it as the request that delivers the message.
     #[must_use]
     pub fn delivering(self) -> Self {

@@ -26,3 +26,15 @@ pub fn decode(payload: &str) -> Option<Answer> {
     };
     Some(Answer { question: question.parse().ok()?, picked: vec![pick], values: Vec::new() })
 }
+
+/// The payload that names a whole question, such as a form: `hf:SEQ`.
+#[must_use]
+pub fn form(question: u64) -> String {
+    format!("hf:{question}")
+}
+
+/// The question that the result of [`form`] names.
+#[must_use]
+pub fn decode_form(payload: &str) -> Option<u64> {
+    payload.strip_prefix("hf:")?.parse().ok()
+}

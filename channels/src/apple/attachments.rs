@@ -1,0 +1,152 @@
+//! Encrypted content in Apple's storage: files in both directions, and large interactive replies.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use http::Method;
+use serde_json::{Value, json};
+
+use super::{Gateway, accepted, interactive};
+use crate::lenient::Lenient as _;
+use crate::signature::{from_hex, hex};
+use crate::{
+    Download, ErrorClass, FileCipher, InboundEvent, InboundKind, InboundMessage, MediaRef, Outcome,
+    OutgoingFile, Reason, Request, Response, Step, gunzip,
+};
+
+/// The largest interactive reply after decompression.
+const REPLY_BYTES: usize = 16 << 20;
+
+/// The state of an upload.
+pub(super) enum Upload {
+    Next(Request),
+    /// The entry for a message's `attachments`.
+    Done(Value),
+}
+
+/// The number of requests that an upload takes.
+pub(super) const UPLOAD_STEPS: usize = 2;
+
+pub(super) fn pre_upload(gateway: &Gateway<'_>, size: u64) -> Request {
+    // Apple documents `size`, and existing clients send `MMCS-Size`.
+    let size = size.to_string();
+    gateway.request(Method::GET, "preUpload").header("size", &size).header("mmcs-size", size)
+}
+
+/// Uploads a file, encrypted with a key that is used for nothing else.
+pub(super) fn upload(
+    gateway: &Gateway<'_>,
+    file: &OutgoingFile,
+    key: [u8; 32],
+    responses: &[Response],
+) -> Result<Upload, Reason> {
+    Ok(match responses {
+        [] => Upload::Next(pre_upload(gateway, file.size)),
+        [slot] => {
+            let request = Request::post(field(slot, "upload-url")?);
+            Upload::Next(request.file("application/octet-stream", file, Some(FileCipher { key })))
+        }
+        [slot, stored, ..] => {
+            let checksum = stored.json()["singleFile"]["fileChecksum"].string();
+            Upload::Done(json!({
+                "name": file.name,
+                "mimeType": file.mime,
+                "size": file.size,
+                "signature-base64": checksum.ok_or_else(|| storage_error(stored))?,
+                "url": field(slot, "mmcs-url")?,
+                "owner": field(slot, "mmcs-owner")?,
+                "key": format!("00{}", hex(&key)),
+            }))
+        }
+    })
+}
+
+pub(super) fn download(
+    gateway: &Gateway<'_>,
+    media: &MediaRef,
+    responses: &[Response],
+) -> Result<Step, Reason> {
+    let reference = serde_json::from_str(&media.locator).map_err(|_| incomplete())?;
+    let cipher = Some(cipher(&reference)?);
+    match responses {
+        [] => Ok(Step::Request(pre_download(gateway, &reference)?)),
+        [located] => {
+            let request = Request::get(field(located, "download-url")?);
+            Ok(Step::Download(Download { cipher, ..Download::new(request, media) }))
+        }
+        [.., failed] => Err(storage_error(failed)),
+    }
+}
+
+/// Fetches and decodes a large interactive reply. If that cannot succeed, the reply's title stands for it.
+pub(super) fn resolve(
+    gateway: &Gateway<'_>,
+    event: &InboundEvent,
+    responses: &[Response],
+) -> Result<Step, Reason> {
+    let done = |kind| Step::Done(Outcome::Resolved(Box::new(InboundEvent { kind, ..event.clone() })));
+    let InboundKind::Deferred { locator } = &event.kind else { return Ok(done(event.kind.clone())) };
+    let reference: Value = serde_json::from_str(locator).unwrap_or_default();
+    let step = match responses {
+        [] => pre_download(gateway, &reference).map(Step::Request),
+        [located] => field(located, "download-url").map(|url| Step::Request(Request::get(url))),
+        [_, encrypted] => decode_payload(gateway, &reference, encrypted).map(Step::Request),
+        [.., decoded] => accepted(decoded).map(|()| {
+            let decoded = decoded.json();
+            done(interactive::reply(decoded.get("interactiveData").unwrap_or(&decoded)))
+        }),
+    };
+    match (step, reference["title"].string()) {
+        (Err(reason), _) if reason.class.is_temporary() => Err(reason),
+        (Err(_), Some(title)) => Ok(done(InboundKind::Message(InboundMessage::text(title)))),
+        (Err(_), None) => Ok(done(InboundKind::Unsupported { kind: "interactive".to_owned() })),
+        (Ok(step), _) => Ok(step),
+    }
+}
+
+/// A field of a successful response of the gateway.
+pub(super) fn field(response: &Response, name: &str) -> Result<String, Reason> {
+    accepted(response)?;
+    response.json()[name].string().ok_or_else(|| Reason::from_status(response))
+}
+
+fn pre_download(gateway: &Gateway<'_>, reference: &Value) -> Result<Request, Reason> {
+    let from_digits = || Some(STANDARD.encode(from_hex(reference["signature"].as_str()?)?));
+    let signature = reference["signature-base64"].string().or_else(from_digits).ok_or_else(incomplete)?;
+    let (url, owner) = reference["url"].string().zip(reference["owner"].string()).ok_or_else(incomplete)?;
+    let request = gateway.request(Method::GET, "preDownload");
+    Ok(request.header("url", url).header("owner", owner).header("signature", signature))
+}
+
+fn decode_payload(gateway: &Gateway<'_>, reference: &Value, encrypted: &Response) -> Result<Request, Reason> {
+    if !encrypted.status.is_success() {
+        return Err(storage_error(encrypted));
+    }
+    let mut bytes = encrypted.body.to_vec();
+    cipher(reference)?.apply(0, &mut bytes).map_err(|_| incomplete())?;
+    let payload = gunzip(&bytes.into(), REPLY_BYTES).map_err(|_| incomplete())?;
+    let bid = reference["bid"].as_str().unwrap_or(interactive::BID);
+    Ok(gateway
+        .request(Method::POST, "decodePayload")
+        .header("bid", bid)
+        .bytes("application/octet-stream", payload))
+}
+
+fn cipher(reference: &Value) -> Result<FileCipher, Reason> {
+    let digits = reference["key"].as_str().unwrap_or(reference["decryption-key"].text());
+    let key = digits.strip_prefix("00").and_then(from_hex).and_then(|key| key.try_into().ok());
+    key.map(|key| FileCipher { key }).ok_or_else(incomplete)
+}
+
+fn incomplete() -> Reason {
+    Reason::new(ErrorClass::ContentRejected, "Apple's reference to the content is incomplete or invalid.")
+}
+
+/// Storage URLs carry their own authorization and expire in seconds, so a new attempt gets a valid one.
+fn storage_error(response: &Response) -> Reason {
+    match response.status.as_u16() {
+        status @ (401 | 403 | 410) => {
+            Reason::new(ErrorClass::Transient, "Apple's storage link expired.").code(format!("HTTP {status}"))
+        }
+        _ => Reason::from_status(response),
+    }
+}

@@ -1,0 +1,181 @@
+//! Apple's quick replies, list pickers, time pickers, forms and rich links, and the replies to them.
+
+use serde_json::{Value, json};
+
+use super::TITLE_MAX;
+use crate::lenient::Lenient as _;
+use crate::render::text::truncate;
+use crate::render::{payload, readable};
+use crate::{Answer, Content, ContentKind, FieldInput, InboundKind, InboundMessage, Item, Time, Unit};
+
+/// The Messages extension that displays Apple's own interactive messages.
+pub(super) const BID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:com.apple.icloud.apps.messages.business.extension";
+
+/// The longest identifier of a form page, which is the id of its field.
+const PAGE_ID_CHARS: usize = 19;
+/// Without it, Apple limits a field to 30 characters.
+const INPUT_CHARS: usize = 300;
+/// Apple requires a duration.
+const SLOT_MINUTES_DEFAULT: u32 = 30;
+
+/// The body of a message with content; `None` if Apple cannot display it.
+pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> {
+    let items = &content.items;
+    let first = items.first()?;
+    let title = if text.is_empty() {
+        items.iter().map(|item| item.title.as_str()).collect::<Vec<_>>().join(" / ")
+    } else {
+        text.to_owned()
+    };
+    let title = truncate(&title, TITLE_MAX, Unit::Chars);
+    let (name, feature) = match content.kind {
+        ContentKind::QuickReplies => {
+            let choice = |item: &Item| json!({"identifier": item.id, "title": item.title});
+            (
+                "quick-reply",
+                json!({"summaryText": title, "items": items.iter().map(choice).collect::<Value>()}),
+            )
+        }
+        ContentKind::List => ("listPicker", json!({"sections": sections(content)})),
+        ContentKind::Time => {
+            let slots = items.iter().map(slot).collect::<Option<Value>>()?;
+            ("event", json!({"identifier": seq.to_string(), "title": title, "timeslots": slots}))
+        }
+        ContentKind::Form => ("dynamic", form(text, content)?),
+        ContentKind::Link => {
+            let link = json!({"url": first.url.as_ref()?, "title": first.title, "assets": {}});
+            return Some(json!({"type": "richLink", "body": first.url, "richLinkData": link}));
+        }
+        ContentKind::Cards | ContentKind::Media => return None,
+    };
+    // Apple documents `version`, and its own samples send `mspVersion`.
+    let data = json!({"version": "1.0", "mspVersion": "1.0", "requestIdentifier": payload::form(seq), name: feature});
+    let mut interactive = json!({"bid": BID, "data": data});
+    if content.kind != ContentKind::QuickReplies {
+        interactive["receivedMessage"] = json!({"title": title, "subtitle": content.button, "style": "icon"});
+        interactive["replyMessage"] = json!({"title": title, "style": "icon"});
+    }
+    if content.kind == ContentKind::Form {
+        interactive["useLiveLayout"] = json!(true);
+    }
+    Some(json!({"type": "interactive", "interactiveData": interactive}))
+}
+
+fn sections(content: &Content) -> Value {
+    let row = |(order, item): (usize, &Item)| json!({"identifier": item.id, "order": order, "title": item.title, "subtitle": item.text, "style": "default"});
+    let section = |(order, items): (usize, &[Item])| {
+        json!({
+            "order": order,
+            "title": items.first().and_then(|item| item.section.as_deref()).unwrap_or_default(),
+            "multipleSelection": content.multiple,
+            "items": items.iter().enumerate().map(row).collect::<Value>(),
+        })
+    };
+    content.items.chunk_by(|a, b| a.section == b.section).enumerate().map(section).collect()
+}
+
+/// Without a time zone offset, the device shows the slot in its own zone.
+fn slot(item: &Item) -> Option<Value> {
+    let Time(milliseconds) = item.at?;
+    let start = jiff::Timestamp::from_millisecond(milliseconds.try_into().ok()?).ok()?;
+    let seconds = u64::from(item.minutes.unwrap_or(SLOT_MINUTES_DEFAULT)) * 60;
+    let start = start.strftime("%Y-%m-%dT%H:%M+0000").to_string();
+    Some(json!({"identifier": item.id, "startTime": start, "duration": seconds}))
+}
+
+/// One page per field.
+fn form(text: &str, content: &Content) -> Option<Value> {
+    let fields = &content.items;
+    if fields.iter().any(|field| field.id.chars().count() > PAGE_ID_CHARS) {
+        return None;
+    }
+    let pages = fields.iter().enumerate().map(|(index, field)| page(field, fields.get(index + 1)));
+    let data = json!({
+        "startPageIdentifier": fields.first()?.id,
+        "showSummary": true,
+        "splash": {"splashtext": text, "buttonTitle": content.button.as_deref().unwrap_or("OK")},
+        "pages": pages.collect::<Value>(),
+    });
+    Some(json!({"template": "messageForms", "version": "1.2", "data": data}))
+}
+
+fn page(field: &Item, next: Option<&Item>) -> Value {
+    let next = next.map(|next| &next.id);
+    let input = |keyboard: &str| {
+        let options = json!({"required": field.required, "keyboardType": keyboard, "maximumCharacterCount": INPUT_CHARS});
+        json!({"type": "input", "options": options})
+    };
+    let mut page = match field.input.unwrap_or(FieldInput::Text) {
+        FieldInput::Text => input("default"),
+        FieldInput::Email => input("emailAddress"),
+        FieldInput::Phone => input("phonePad"),
+        FieldInput::Number => input("decimalPad"),
+        // The latest date defaults to today.
+        FieldInput::Date => {
+            json!({"type": "datePicker", "options": {"dateFormat": "yyyy-MM-dd", "maximumDate": "2100-01-01"}})
+        }
+        FieldInput::Choice => {
+            let option = |(index, choice): (usize, &String)| json!({"identifier": index.to_string(), "title": choice, "value": choice, "nextPageIdentifier": next});
+            let items: Value = field.choices.iter().enumerate().map(option).collect();
+            json!({"type": "select", "multipleSelection": false, "items": items})
+        }
+    };
+    page["pageIdentifier"] = json!(field.id);
+    page["title"] = json!(field.title);
+    page["subtitle"] = json!(field.text.as_ref().unwrap_or(&field.title));
+    page["nextPageIdentifier"] = json!(next);
+    page["submitForm"] = json!(next.is_none());
+    page
+}
+
+/// The customer's reply, from an `interactiveData` object.
+pub(super) fn reply(interactive: &Value) -> InboundKind {
+    let data = &interactive["data"];
+    let mut message = if data["dynamic"].is_object() { form_reply(data) } else { choice_reply(data) };
+    if message.text.is_empty() {
+        let bubble = data.get("replyMessage").unwrap_or(&interactive["replyMessage"]);
+        message.text = bubble["title"].text().trim().to_owned();
+    }
+    if message.text.is_empty() {
+        return InboundKind::Unsupported { kind: "interactive".to_owned() };
+    }
+    InboundKind::Message(message)
+}
+
+fn choice_reply(data: &Value) -> InboundMessage {
+    let quick = &data["quick-reply"];
+    let offered = quick["items"].list();
+    let by_id =
+        quick.get("selectedIdentifier").and_then(|id| offered.iter().find(|it| it["identifier"] == *id));
+    let by_index = || offered.get(usize::try_from(quick["selectedIndex"].number()?).ok()?);
+    // A picker's reply holds only the chosen items.
+    let listed = data["listPicker"]["sections"].list().iter().flat_map(|section| section["items"].list());
+    let chosen: Vec<&Value> =
+        by_id.or_else(by_index).into_iter().chain(listed).chain(data["event"]["timeslots"].list()).collect();
+    let titles =
+        chosen.iter().filter_map(|item| item["title"].string().or_else(|| item["startTime"].string()));
+    let answers = chosen.iter().filter_map(|item| payload::decode(item["identifier"].text()));
+    let answer = answers.reduce(|mut answer, next| {
+        answer.picked.extend(next.picked);
+        answer
+    });
+    InboundMessage { answer, ..InboundMessage::text(titles.collect::<Vec<_>>().join(", ")) }
+}
+
+fn form_reply(data: &Value) -> InboundMessage {
+    let (mut lines, mut values) = (Vec::new(), Vec::new());
+    for page in data["dynamic"]["selections"].list() {
+        let entries =
+            page["items"].list().iter().filter_map(|it| it["value"].id().or_else(|| it["title"].id()));
+        let value = entries.collect::<Vec<_>>().join(", ");
+        let id = page["pageIdentifier"].text();
+        if !value.is_empty() {
+            let label = page["title"].string().or_else(|| page["subtitle"].string());
+            lines.push(format!("{}: {value}", label.as_deref().unwrap_or(id)));
+            values.push((id.to_owned(), value));
+        }
+    }
+    let question = payload::decode_form(data["requestIdentifier"].text()).filter(|_| !values.is_empty());
+    let answer = question.map(|question| Answer { question, picked: Vec::new(), values });
+    InboundMessage { answer, ..InboundMessage::text(readable::lines(lines)) }
+}

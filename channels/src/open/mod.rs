@@ -1,0 +1,227 @@
+//! The open channel: signed JSON in both directions, for a partner's own middleware. `docs/channels/open.md`
+//! is the contract.
+
+mod content;
+mod inbound;
+mod signing;
+
+use http::StatusCode;
+use serde_json::{Value, json};
+
+use crate::lenient::{Lenient as _, without_nulls};
+use crate::signature::hex;
+use crate::{
+    Address, Body, Capabilities, CardLimits, CardShape, ChannelAdapter, CheckReport, ChoiceLimits, Context,
+    ConversationInfo, Delivery, Download, ErrorClass, FileRule, Finding, Forward, Ignored, InboundBatch,
+    InboundEvent, InvalidSignature, Job, Outcome, Provider, RawRequest, Reason, Request, Response, Secret,
+    Setup, Step, Time, Unit,
+};
+
+pub use signing::Signature;
+
+/// More items than any stored content has.
+const ITEMS_MAX: usize = 1_000;
+
+/// A partner system.
+#[derive(Clone, Debug)]
+pub struct Open {
+    /// The channel's name, which outbound bodies carry.
+    pub name: String,
+    /// Where outbound messages are posted.
+    pub url: Secret,
+    pub signature: Signature,
+    /// The current secret first.
+    pub secrets: Vec<Secret>,
+    pub content: Vec<NativeContent>,
+    /// In characters.
+    pub max_length: usize,
+    pub receipts: bool,
+}
+
+/// Content that a partner displays itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NativeContent {
+    Files,
+    QuickReplies,
+    List,
+    Cards,
+    Form,
+    Time,
+    Link,
+    Typing,
+}
+
+impl ChannelAdapter for Open {
+    fn account(&self) -> &str {
+        &self.name
+    }
+
+    fn provider(&self) -> Provider {
+        Provider { receipts: self.receipts, ..Provider::default() }
+    }
+
+    fn setup(&self, cx: &Context) -> Setup {
+        let instructions =
+            "Configure the middleware to post to this URL, signed with the channel's `secret`.".to_owned();
+        Setup { webhook_url: cx.webhook_url.clone(), instructions, ..Setup::default() }
+    }
+
+    fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
+        self.signature.verify(&self.secrets, cx.now, request)?;
+        let events = self.objects(request).and_then(|objects| inbound::events(&objects));
+        Ok(match events {
+            Ok(events) => InboundBatch { response: Response::default(), events },
+            // Unlike a provider, the partner can correct its request, and a 200 would promise storage.
+            Err(invalid) => {
+                let body = json!({"error": "invalid_body", "message": invalid.to_string()});
+                let response = Response::ok("application/json", body.to_string());
+                InboundBatch {
+                    response: Response { status: StatusCode::BAD_REQUEST, ..response },
+                    events: vec![InboundEvent::ignored("", Ignored::Malformed)],
+                }
+            }
+        })
+    }
+
+    fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
+        let has = |content| self.content.contains(&content);
+        let length = self.max_length;
+        let single = ChoiceLimits::new(ITEMS_MAX, length, length);
+        let described = ChoiceLimits { description: length, ..single };
+        let cards = CardLimits {
+            min_cards: 1,
+            max_cards: ITEMS_MAX,
+            text: length,
+            title: length,
+            description: length,
+            max_actions: ITEMS_MAX,
+            action_title: length,
+            shape: CardShape::Any,
+        };
+        Capabilities {
+            files: Vec::from_iter(has(NativeContent::Files).then(|| FileRule::new(&["*"], u64::MAX, length))),
+            image_urls: has(NativeContent::Files).then_some(length),
+            quick_replies: has(NativeContent::QuickReplies).then_some(single),
+            list: has(NativeContent::List).then_some(ChoiceLimits { multiple: true, ..described }),
+            time: has(NativeContent::Time).then_some(single),
+            cards: has(NativeContent::Cards).then_some(cards),
+            link: has(NativeContent::Link).then_some(described),
+            forms: has(NativeContent::Form),
+            quotes: true,
+            typing: has(NativeContent::Typing),
+            ..Capabilities::text_only(length, Unit::Chars)
+        }
+    }
+
+    fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
+        match (job, responses.first()) {
+            (Job::Forward(forward), _) => forward.step(responses, |forward| self.forwarded(cx, forward)),
+            (Job::Send(delivery), None) => Step::Request(self.message(cx, delivery)),
+            (Job::Send(delivery), Some(response)) if is_accepted(response) => {
+                Step::sent(response.json()["messageId"].id().or_else(|| Some(delivery.correlation.clone())))
+            }
+            (Job::Download(media), None) => {
+                Step::Download(Download::new(Request::get(&media.locator), media))
+            }
+            (Job::Typing { to, on, .. }, None) if self.content.contains(&NativeContent::Typing) => {
+                let typing =
+                    json!({"eventType": "Typing", "typing": {"type": if *on { "On" } else { "Off" }}});
+                Step::Request(self.event(cx, Some(to), &typing))
+            }
+            (Job::Typing { .. } | Job::FetchToken, _) => Step::Done(Outcome::Finished),
+            (Job::Check, None) => Step::Request(self.event(cx, None, &json!({"eventType": "Ping"}))),
+            (Job::Check, Some(response)) if is_accepted(response) => {
+                let findings = vec![Finding::passed("The middleware accepted a signed request.")];
+                Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() }))
+            }
+            (Job::Send(_) | Job::Check, Some(response)) => reason(response).into(),
+            (Job::Download(_), Some(response)) => Reason::from_status(response).into(),
+            (Job::Register, _) => Step::unsupported("registering the webhook"),
+            (Job::Resolve(_), _) => Step::unsupported("deferred content"),
+        }
+    }
+}
+
+impl Open {
+    /// The objects of a verified body.
+    fn objects(&self, request: &RawRequest) -> Result<Vec<Value>, inbound::InvalidBody> {
+        let body = request.decoded_body(self.provider().body_limit)?;
+        Ok(match serde_json::from_slice(&body).map_err(|_| inbound::InvalidBody::Syntax)? {
+            Value::Array(objects) => objects,
+            object => vec![object],
+        })
+    }
+
+    fn message(&self, cx: &Context, delivery: &Delivery) -> Request {
+        let Delivery { to, part, correlation, written_at, human, .. } = delivery;
+        let mut body = content::message(part);
+        body["originatingEntity"] = json!(if *human { "Human" } else { "Bot" });
+        body["replyTo"] = json!(part.reply_to);
+        body["channel"] = self.envelope(correlation, *written_at, Some(to));
+        self.post(cx, correlation, body).delivering()
+    }
+
+    fn event(&self, cx: &Context, to: Option<&Address>, event: &Value) -> Request {
+        let id = hex(&cx.random[..16]);
+        let body = json!({"type": "Event", "events": [event], "channel": self.envelope(&id, cx.now, to)});
+        self.post(cx, &id, body)
+    }
+
+    fn envelope(&self, id: &str, time: Time, to: Option<&Address>) -> Value {
+        let party = |id: &str| json!({"id": id, "idType": "Opaque"});
+        json!({
+            "id": self.name,
+            "platform": "Open",
+            "type": "Private",
+            "messageId": id,
+            "time": content::timestamp(time),
+            "to": to.map(|to| party(&to.value)),
+            "from": party(&self.name),
+        })
+    }
+
+    fn post(&self, cx: &Context, id: &str, mut body: Value) -> Request {
+        body["id"] = json!(id);
+        body["direction"] = json!("Outbound");
+        let body = without_nulls(body).to_string();
+        let mut request = Request::post(self.url.expose());
+        request.headers = self.signature.headers(&self.secrets, id, cx.now, body.as_bytes());
+        request.bytes("application/json", body)
+    }
+
+    fn forwarded(&self, cx: &Context, forward: &Forward) -> Request {
+        let mut request = forward.unchanged();
+        let Ok(mut objects) = self.objects(&forward.request) else { return request };
+        let count = objects.len();
+        objects.retain(|object| !inbound::customer(object).is_ok_and(|it| forward.served_here.contains(&it)));
+        if objects.len() < count {
+            let body = Value::Array(objects).to_string();
+            let id =
+                forward.request.header("webhook-id").map_or_else(|| hex(&cx.random[..16]), str::to_owned);
+            let signed = self.signature.headers(&self.secrets, &id, cx.now, body.as_bytes());
+            let is_stale = |name: &str| name == "content-encoding" || signed.iter().any(|new| new.0 == name);
+            request.headers.retain(|(name, _)| !is_stale(name));
+            request.headers.extend(signed);
+            request.body = Body::Bytes(body.into());
+        }
+        request
+    }
+}
+
+fn is_accepted(response: &Response) -> bool {
+    response.status.is_success() || response.status == StatusCode::CONFLICT
+}
+
+fn reason(response: &Response) -> Reason {
+    let status = response.status.as_u16();
+    let reason = match status {
+        401 | 403 => Reason::new(ErrorClass::AuthExpired, "The middleware rejected the signature.")
+            .fix("Give the middleware the channel's `secret` and `signature`, and check both clocks."),
+        410 => Reason::new(ErrorClass::RecipientUnreachable, "The customer can no longer be reached."),
+        400 | 422 => Reason::new(ErrorClass::ContentRejected, "The middleware rejected the message."),
+        300..=399 | 404 | 405 => Reason::new(ErrorClass::ConfigError, "The middleware is not at this URL.")
+            .fix("Correct the channel's `url`. Redirects are not followed."),
+        _ => return Reason::from_status(response),
+    };
+    reason.code(format!("HTTP {status}"))
+}

@@ -1,0 +1,111 @@
+//! Reads Twilio's incoming messages and status callbacks.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use http::Method;
+
+use super::{CORRELATION, errors};
+use crate::render::readable;
+use crate::sms::{self, Keyword};
+use crate::{
+    Address, Ignored, InboundEvent, InboundKind, InboundMessage, MediaRef, Profile, RawRequest, Receipt,
+    ReceiptStatus, ReceiptTarget,
+};
+
+/// The parameters of a webhook.
+struct Fields<'a>(BTreeMap<Cow<'a, str>, Cow<'a, str>>);
+
+impl Fields<'_> {
+    /// The value of a parameter, unless it is absent or empty.
+    fn get(&self, name: &str) -> Option<&str> {
+        self.0.get(name).map(|value| &**value).filter(|value| !value.is_empty())
+    }
+
+    fn text(&self, name: &str) -> &str {
+        self.get(name).unwrap_or_default()
+    }
+}
+
+/// The events of a verified request. They name no account, because the signed URL identifies the channel.
+pub(super) fn events(request: &RawRequest) -> Vec<InboundEvent> {
+    let form = if request.method == Method::GET { request.query.as_bytes() } else { &request.body[..] };
+    let fields = Fields(form_urlencoded::parse(form).collect());
+    let ignored = |why| vec![InboundEvent::ignored("", why)];
+    let Some(sid) = fields.get("MessageSid").or(fields.get("SmsMessageSid")).or(fields.get("SmsSid")) else {
+        return ignored(Ignored::Notice);
+    };
+    let events = match fields.get("MessageStatus").or(fields.get("SmsStatus")) {
+        None | Some("received" | "receiving") if fields.get("OtherRecipients0").is_some() => {
+            Some(ignored(Ignored::Group))
+        }
+        None | Some("received" | "receiving") => message(sid, &fields),
+        Some(status) => {
+            receipt(sid, status, &fields, request.parameter(CORRELATION)).map(|event| vec![event])
+        }
+    };
+    events.unwrap_or_else(|| ignored(Ignored::Malformed))
+}
+
+fn event(customer: &str, provider_id: String, kind: InboundKind) -> InboundEvent {
+    let is_number = customer.trim_start_matches('+').bytes().all(|byte| byte.is_ascii_digit());
+    let address = if is_number { Address::phone(customer) } else { Address::user(customer) };
+    let (account, profile) = (String::new(), Profile::default());
+    InboundEvent { account, addresses: vec![address], provider_id, sent_at: None, profile, kind }
+}
+
+fn message(sid: &str, fields: &Fields<'_>) -> Option<Vec<InboundEvent>> {
+    let from = fields.get("From")?;
+    let file = |index: usize| {
+        let url = fields.get(&format!("MediaUrl{index}"))?;
+        Some(MediaRef::typed(url.to_owned(), fields.text(&format!("MediaContentType{index}"))))
+    };
+    let message = InboundMessage {
+        text: text(fields),
+        files: (0..).map_while(file).collect(),
+        reply_to: fields.get("OriginalRepliedMessageSid").map(str::to_owned),
+        answer: None,
+    };
+    // The server recognizes the standard keywords. Twilio's Advanced Opt-Out reports those of other languages.
+    let consent = match (fields.text("OptOutType"), sms::keyword(&message.text)) {
+        ("STOP", None | Some(Keyword::Start)) => Some(InboundKind::OptOut),
+        ("START", None | Some(Keyword::Stop)) => Some(InboundKind::OptIn),
+        _ => None,
+    };
+    let kind = if message.text.trim().is_empty() && message.files.is_empty() {
+        InboundKind::Unsupported { kind: fields.get("MessageType").unwrap_or("empty").to_owned() }
+    } else {
+        InboundKind::Message(message)
+    };
+    let profile = Profile { name: fields.get("ProfileName").map(str::to_owned), ..Profile::default() };
+    let consent = consent.map(|kind| event(from, format!("{sid}:consent"), kind));
+    Some(consent.into_iter().chain([InboundEvent { profile, ..event(from, sid.to_owned(), kind) }]).collect())
+}
+
+fn text(fields: &Fields<'_>) -> String {
+    let body = fields.get("Body").or(fields.get("ButtonText")).unwrap_or_default();
+    let degrees = |name: &str| fields.get(name)?.parse::<f64>().ok().filter(|degrees| degrees.is_finite());
+    match degrees("Latitude").zip(degrees("Longitude")) {
+        Some((latitude, longitude)) => {
+            let place =
+                readable::location(latitude, longitude, &[fields.text("Label"), fields.text("Address")]);
+            readable::lines([body, &place])
+        }
+        None => body.to_owned(),
+    }
+}
+
+fn receipt(sid: &str, name: &str, fields: &Fields<'_>, correlation: Option<String>) -> Option<InboundEvent> {
+    let status = match name {
+        _ if fields.text("EventType") == "READ" => ReceiptStatus::Read,
+        "accepted" | "scheduled" | "queued" | "sending" | "sent" => ReceiptStatus::Sent,
+        "delivered" | "partially_delivered" => ReceiptStatus::Delivered,
+        "read" => ReceiptStatus::Read,
+        "failed" | "undelivered" | "canceled" => {
+            ReceiptStatus::Failed(errors::of_delivery(fields.text("ErrorCode").parse().ok()))
+        }
+        _ => return Some(InboundEvent::ignored("", Ignored::Notice)),
+    };
+    let receipt = Receipt { target: ReceiptTarget::Message(sid.to_owned()), status, correlation };
+    Some(event(fields.get("To")?, format!("{sid}:{name}"), InboundKind::Receipt(receipt)))
+}

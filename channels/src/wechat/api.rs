@@ -1,0 +1,150 @@
+//! Requests to WeChat's API: access tokens, customer service messages and temporary media.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::WeChat;
+use super::errors::result;
+use crate::lenient::{Lenient as _, without_nulls};
+use crate::render::readable;
+use crate::{
+    Address, CheckReport, Content, ContentKind, Context, Delivery, Download, ErrorClass, Finding, Item,
+    MediaRef, Outcome, OutgoingFile, PartBody, Reason, Request, Response, Secret, Step,
+};
+
+/// A file format that WeChat carries.
+pub(super) struct Format {
+    pub(super) mime: &'static str,
+    pub(super) max_bytes: u64,
+    /// The media and message type.
+    kind: &'static str,
+    /// WeChat recognizes the format by the file name's extension.
+    name: &'static str,
+}
+
+pub(super) const FORMATS: [Format; 6] = [
+    Format { mime: "image/jpeg", max_bytes: 10 << 20, kind: "image", name: "image.jpg" },
+    Format { mime: "image/png", max_bytes: 10 << 20, kind: "image", name: "image.png" },
+    Format { mime: "image/gif", max_bytes: 10 << 20, kind: "image", name: "image.gif" },
+    Format { mime: "audio/mpeg", max_bytes: 2 << 20, kind: "voice", name: "voice.mp3" },
+    Format { mime: "audio/amr", max_bytes: 2 << 20, kind: "voice", name: "voice.amr" },
+    Format { mime: "video/mp4", max_bytes: 10 << 20, kind: "video", name: "video.mp4" },
+];
+
+/// WeChat sends errors and video links with status 200 and one of these types.
+const JSON_TYPES: &[&str] = &["application/json", "text/plain"];
+
+/// Fetches a stable token, which does not invalidate the tokens that other nodes hold.
+pub(super) fn fetch_token(account: &WeChat, responses: &[Response]) -> Result<Step, Reason> {
+    let Some(response) = responses.first() else {
+        let body = json!({
+            "grant_type": "client_credential",
+            "appid": account.app_id,
+            "secret": account.app_secret.expose(),
+            "force_refresh": false,
+        });
+        return Ok(Step::Request(
+            Request::post(format!("{}/cgi-bin/stable_token", account.api_url)).json(&body),
+        ));
+    };
+    let body = result(response)?;
+    let issued = body["access_token"].string().zip(body["expires_in"].number());
+    let (token, seconds) = issued.ok_or_else(|| Reason::from_status(response))?;
+    Ok(Step::Done(Outcome::Token { token: Secret(token), expires_in: Duration::from_secs(seconds) }))
+}
+
+pub(super) fn check(account: &WeChat, responses: &[Response]) -> Result<Step, Reason> {
+    Ok(match fetch_token(account, responses)? {
+        Step::Done(_) => {
+            let findings =
+                vec![Finding::passed("WeChat accepted the credentials and this node's IP address.")];
+            Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() }))
+        }
+        step => step,
+    })
+}
+
+/// Builds the requests that need an access token.
+pub(super) struct Client<'a> {
+    api_url: &'a str,
+    token: &'a str,
+    random: &'a [u8; 32],
+}
+
+impl<'a> Client<'a> {
+    pub(super) fn new(account: &'a WeChat, cx: &'a Context) -> Result<Self, Reason> {
+        let missing = || Reason::new(ErrorClass::AuthExpired, "There is no access token for WeChat.");
+        let token = cx.token.as_ref().ok_or_else(missing)?.expose();
+        Ok(Self { api_url: &account.api_url, token, random: &cx.random })
+    }
+
+    pub(super) fn send(&self, delivery: &Delivery, responses: &[Response]) -> Result<Step, Reason> {
+        let plain = |text: &str| ("text", json!({"content": text}));
+        let ((kind, payload), response) = match &delivery.part.body {
+            PartBody::Text(text) | PartBody::Template { text, .. } => (plain(text), responses.first()),
+            PartBody::Image { url, caption } => (plain(&readable::lines([caption, url])), responses.first()),
+            PartBody::Content { text, content } => (structured(text, content), responses.first()),
+            PartBody::File { file, .. } => {
+                let format = FORMATS.iter().find(|format| file.mime.starts_with(format.mime));
+                let Some(format) = format else { return Ok(Step::unsupported("this file type")) };
+                let Some(uploaded) = responses.first() else { return Ok(self.upload(file, format)) };
+                let id =
+                    result(uploaded)?["media_id"].string().ok_or_else(|| Reason::from_status(uploaded))?;
+                ((format.kind, json!({"media_id": id})), responses.get(1))
+            }
+        };
+        if let Some(response) = response {
+            return result(response).map(|_| Step::sent(None));
+        }
+        let body = without_nulls(json!({"touser": delivery.to.value, "msgtype": kind, kind: payload}));
+        Ok(Step::Request(Request::post(self.url("message/custom/send", &[])).json(&body).delivering()))
+    }
+
+    pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, Reason> {
+        let url = match responses {
+            [] => self.url("media/get", &[("media_id", &media.locator)]),
+            [first] => result(first)?["video_url"].string().ok_or_else(|| Reason::from_status(first))?,
+            [.., last] => return Err(Reason::from_status(last)),
+        };
+        Ok(Step::Download(Download { error_types: JSON_TYPES, ..Download::new(Request::get(url), media) }))
+    }
+
+    /// WeChat rejects indicators that are redundant or late, which does not matter.
+    pub(super) fn typing(&self, to: &Address, on: bool, responses: &[Response]) -> Step {
+        match responses.first().map(result) {
+            None => {
+                let body = json!({"touser": to.value, "command": if on { "Typing" } else { "CancelTyping" }});
+                Step::Request(Request::post(self.url("message/custom/typing", &[])).json(&body))
+            }
+            Some(Err(reason)) if reason.class == ErrorClass::AuthExpired => reason.into(),
+            Some(_) => Step::Done(Outcome::Finished),
+        }
+    }
+
+    fn upload(&self, file: &OutgoingFile, format: &Format) -> Step {
+        let file = OutgoingFile { name: format.name.to_owned(), ..file.clone() };
+        let request = Request::post(self.url("media/upload", &[("type", format.kind)]));
+        Step::Request(request.multipart(self.random, &[], "media", &file))
+    }
+
+    fn url(&self, path: &str, parameters: &[(&str, &str)]) -> String {
+        let mut query = form_urlencoded::Serializer::new(String::new());
+        let query = query.append_pair("access_token", self.token).extend_pairs(parameters).finish();
+        format!("{}/cgi-bin/{path}?{query}", self.api_url)
+    }
+}
+
+/// The message type and payload of one article or a menu.
+fn structured(text: &str, content: &Content) -> (&'static str, Value) {
+    if content.kind == ContentKind::Cards {
+        let article = |card: &Item| {
+            let url = card.actions.iter().find_map(|action| action.url.as_ref());
+            json!({"title": card.title, "description": card.text, "url": url, "picurl": card.image})
+        };
+        return ("news", json!({"articles": content.items.iter().map(article).collect::<Value>()}));
+    }
+    let list: Value =
+        content.items.iter().map(|item| json!({"id": item.id, "content": item.title})).collect();
+    ("msgmenu", json!({"head_content": text, "list": list, "tail_content": ""}))
+}

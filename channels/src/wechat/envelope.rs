@@ -1,0 +1,63 @@
+//! Verifies and decrypts webhooks. Plaintext mode is rejected, because its signature does not cover the body.
+
+use aws_lc_rs::cipher::{AES_256, DecryptingKey, DecryptionContext, UnboundCipherKey};
+use aws_lc_rs::digest;
+
+use super::{WeChat, xml};
+use crate::signature::{equal, from_base64, hex, is_recent};
+use crate::{InvalidSignature, RawRequest, Secret, Time};
+
+/// WeChat pads to this length, although an AES block has 16 bytes.
+const PADDING_BLOCK: usize = 32;
+/// The random bytes before the message's length.
+const RANDOM_PREFIX: usize = 16;
+
+/// The answer to the URL challenge.
+pub(super) fn challenge(
+    account: &WeChat,
+    now: Time,
+    request: &RawRequest,
+) -> Result<String, InvalidSignature> {
+    verify(account, now, request, "signature", "")?;
+    request.parameter("echostr").ok_or(InvalidSignature)
+}
+
+/// The decrypted message. One that no key decrypts is rejected, so that it is not acknowledged and lost.
+pub(super) fn open(account: &WeChat, now: Time, request: &RawRequest) -> Result<Vec<u8>, InvalidSignature> {
+    let envelope = xml::Fields::parse(&request.body).ok_or(InvalidSignature)?;
+    let encrypted = envelope.get("Encrypt").ok_or(InvalidSignature)?;
+    verify(account, now, request, "msg_signature", encrypted)?;
+    let encrypted = from_base64(encrypted).ok_or(InvalidSignature)?;
+    account.aes_keys.iter().find_map(|key| decrypt(key, &account.app_id, &encrypted)).ok_or(InvalidSignature)
+}
+
+fn verify(
+    account: &WeChat,
+    now: Time,
+    request: &RawRequest,
+    name: &str,
+    encrypted: &str,
+) -> Result<(), InvalidSignature> {
+    let parameter = |name: &str| request.parameter(name).ok_or(InvalidSignature);
+    let (timestamp, nonce) = (parameter("timestamp")?, parameter("nonce")?);
+    let mut parts = [account.token.expose(), &timestamp, &nonce, encrypted];
+    parts.sort_unstable();
+    let expected = hex(digest::digest(&digest::SHA1_FOR_LEGACY_USE_ONLY, parts.concat().as_bytes()).as_ref());
+    let is_valid = equal(expected.as_bytes(), parameter(name)?.as_bytes())
+        && timestamp.parse().is_ok_and(|seconds| is_recent(seconds, now));
+    is_valid.then_some(()).ok_or(InvalidSignature)
+}
+
+/// AES-256-CBC over random bytes, the message's length, the message and the app id.
+fn decrypt(key: &Secret, app_id: &str, encrypted: &[u8]) -> Option<Vec<u8>> {
+    let key = from_base64(key.expose())?;
+    let iv: [u8; 16] = *key.first_chunk()?;
+    let cipher = DecryptingKey::cbc(UnboundCipherKey::new(&AES_256, &key).ok()?).ok()?;
+    let mut buffer = encrypted.to_vec();
+    let padded = cipher.decrypt(&mut buffer, DecryptionContext::Iv128(iv.into())).ok()?;
+    let padding = Some(usize::from(*padded.last()?)).filter(|length| (1..=PADDING_BLOCK).contains(length))?;
+    let plain = padded.get(RANDOM_PREFIX..padded.len().checked_sub(padding)?)?;
+    let (length, rest) = plain.split_first_chunk()?;
+    let (message, recipient) = rest.split_at_checked(u32::from_be_bytes(*length).try_into().ok()?)?;
+    (recipient == app_id.as_bytes()).then(|| message.to_vec())
+}

@@ -1,0 +1,116 @@
+//! A WeChat service account in secure mode. Replies use the customer service API, never the webhook's response.
+
+mod api;
+mod envelope;
+mod errors;
+mod inbound;
+mod xml;
+
+use std::time::Duration;
+
+use http::Method;
+
+use crate::{
+    Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, FileRule,
+    Forward, InboundBatch, InvalidSignature, Job, Provider, RawRequest, Response, Secret, Setup, Step, Unit,
+};
+
+/// The default of `api_url`.
+pub const API_URL: &str = "https://api.weixin.qq.com";
+
+/// In bytes, as all of WeChat's limits.
+const TEXT_MAX: usize = 2_000;
+/// The text and all choices of a menu must together fit into one text message.
+const MENU: ChoiceLimits = ChoiceLimits::new(10, 1_000, 96);
+const ARTICLE_TITLE: usize = 128;
+const ARTICLE_DESCRIPTION: usize = 512;
+
+/// A WeChat account.
+#[derive(Clone, Debug)]
+pub struct WeChat {
+    pub api_url: String,
+    pub app_id: String,
+    /// The original ID, which starts with `gh_`.
+    pub account_id: String,
+    pub app_secret: Secret,
+    /// Signs webhooks.
+    pub token: Secret,
+    /// The EncodingAESKeys, the current one first.
+    pub aes_keys: Vec<Secret>,
+}
+
+impl ChannelAdapter for WeChat {
+    fn account(&self) -> &str {
+        &self.account_id
+    }
+
+    fn provider(&self) -> Provider {
+        Provider {
+            response_deadline: Duration::from_secs(5),
+            media_hosts: &["*.qq.com", "*.qpic.cn"],
+            renewable_token: true,
+            join_within: Some(Duration::from_secs(2)),
+            ..Provider::default()
+        }
+    }
+
+    fn setup(&self, cx: &Context) -> Setup {
+        let instructions = "In the account's server configuration, enter this URL with the channel's `token` \
+                            and `aes_key`, choose secure mode and XML, and enable it.";
+        Setup {
+            webhook_url: cx.webhook_url.clone(),
+            instructions: instructions.to_owned(),
+            ..Setup::default()
+        }
+    }
+
+    fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
+        if request.method == Method::GET {
+            let echo = envelope::challenge(self, cx.now, request)?;
+            return Ok(InboundBatch { response: Response::ok("text/plain", echo), events: Vec::new() });
+        }
+        let message = envelope::open(self, cx.now, request)?;
+        // After any other response, WeChat shows the customer an error.
+        Ok(InboundBatch {
+            response: Response::ok("text/plain", "success"),
+            events: vec![inbound::event(&message)],
+        })
+    }
+
+    fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
+        let rule = |format: &api::Format| FileRule::new(&[format.mime], format.max_bytes, 0);
+        let article = CardLimits {
+            min_cards: 1,
+            max_cards: 1,
+            text: 0,
+            title: ARTICLE_TITLE,
+            description: ARTICLE_DESCRIPTION,
+            max_actions: 1,
+            action_title: ARTICLE_TITLE,
+            shape: CardShape::LinkOnly,
+        };
+        Capabilities {
+            files: api::FORMATS.iter().map(rule).collect(),
+            quick_replies: Some(MENU),
+            cards: Some(article),
+            typing: true,
+            payload_bytes: 64,
+            ..Capabilities::text_only(TEXT_MAX, Unit::Bytes)
+        }
+    }
+
+    fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
+        let client = || api::Client::new(self, cx);
+        let step = match job {
+            Job::Send(delivery) => client().and_then(|client| client.send(delivery, responses)),
+            Job::Download(media) => client().and_then(|client| client.download(media, responses)),
+            Job::Typing { to, on, .. } => client().map(|client| client.typing(to, *on, responses)),
+            Job::FetchToken => api::fetch_token(self, responses),
+            Job::Check => api::check(self, responses),
+            Job::Register => Ok(Step::unsupported("registering the webhook")),
+            Job::Forward(forward) => Ok(forward.step(responses, Forward::unchanged)),
+            Job::Resolve(_) => Ok(Step::unsupported("deferred content")),
+        };
+        step.unwrap_or_else(Step::from)
+    }
+}

@@ -1,0 +1,153 @@
+//! Requests to the X API, and the classes of its errors.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::{X, oauth};
+use crate::lenient::Lenient as _;
+use crate::render::readable;
+use crate::signature::{hex, hmac_sha256};
+use crate::{
+    CheckReport, Context, Delivery, Download, ErrorClass, Finding, MediaRef, Outcome, PartBody, Reason,
+    Request, Response, Step,
+};
+
+/// The hosts that serve the private images of direct messages. Videos are public.
+const PRIVATE_MEDIA: [&str; 2] = ["https://ton.twitter.com", "https://ton.x.com"];
+/// The header prefixes of the limits for 15 minutes and for a day.
+const RATE_LIMITS: [&str; 3] = ["x-rate-limit", "x-user-limit-24hour", "x-app-limit-24hour"];
+const PERMISSION_FIX: &str = "Give the app the permission \"Read and write and Direct message\", then generate the access token again.";
+
+/// One step of a job.
+pub(super) struct Client<'a> {
+    pub(super) account: &'a X,
+    pub(super) cx: &'a Context,
+    pub(super) responses: &'a [Response],
+}
+
+impl Client<'_> {
+    pub(super) fn send(&self, delivery: &Delivery) -> Result<Step, Reason> {
+        let (body, response) = match &delivery.part.body {
+            PartBody::Text(text) | PartBody::Content { text, .. } | PartBody::Template { text, .. } => {
+                (json!({"text": text}), self.responses.first())
+            }
+            PartBody::Image { url, caption } => {
+                (json!({"text": readable::lines([caption, url])}), self.responses.first())
+            }
+            PartBody::File { file, caption } => {
+                let Some(uploaded) = self.responses.first() else {
+                    let fields = [("media_category", "dm_image")];
+                    let request = Request::post(self.url("media/upload"));
+                    return Ok(self.step(request.multipart(&self.cx.random, &fields, "media", file)));
+                };
+                let mut body = json!({"attachments": [{"media_id": self.field(uploaded, "id")?}]});
+                if !caption.is_empty() {
+                    body["text"] = json!(caption);
+                }
+                (body, self.responses.get(1))
+            }
+        };
+        let Some(response) = response else {
+            let url =
+                self.url(&format!("dm_conversations/with/{}/messages", oauth::encode(&delivery.to.value)));
+            return Ok(self.step(Request::post(url).json(&body).delivering()));
+        };
+        let status = response.status.as_u16();
+        if matches!(status, 403 | 404) && !is_app_problem(&response.json()) {
+            let text = "The customer does not accept direct messages from this account.";
+            return Err(Reason::new(ErrorClass::RecipientUnreachable, text).code(format!("HTTP {status}")));
+        }
+        Ok(Step::sent(Some(self.field(response, "dm_event_id")?)))
+    }
+
+    pub(super) fn download(&self, media: &MediaRef) -> Step {
+        if let Some(response) = self.responses.first() {
+            return self.reason(response).into();
+        }
+        let request = Request::get(&media.locator);
+        let mut origins = PRIVATE_MEDIA.into_iter().chain([self.account.api_url.as_str()]);
+        let is_private = origins.any(|origin| request.has_origin_of(origin));
+        Step::Download(Download::new(if is_private { self.signed(request) } else { request }, media))
+    }
+
+    pub(super) fn check(&self) -> Result<Step, Reason> {
+        let Some(response) = self.responses.first() else {
+            return Ok(self.step(Request::get(self.url("users/me"))));
+        };
+        let id = self.field(response, "id")?;
+        let mut findings = vec![Finding::passed("X accepted the credentials.")];
+        if id != self.account.user_id {
+            let fix = format!("Set `user_id` to \"{id}\", or use the access token of the intended account.");
+            findings.push(Finding::failed("The access token belongs to another account.", fix));
+        }
+        if response.header("x-access-level").is_some_and(|level| !level.contains("directmessages")) {
+            findings.push(Finding::failed("The access token cannot use direct messages.", PERMISSION_FIX));
+        }
+        if url::Url::parse(&self.cx.webhook_url)
+            .is_ok_and(|url| url.scheme() == "https" && url.port().is_some())
+        {
+            let fix = "Serve `messaging.public_url` on port 443.";
+            findings.push(Finding::failed("X does not accept a webhook URL with a port.", fix));
+        }
+        Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() })))
+    }
+
+    fn url(&self, path: &str) -> String {
+        format!("{}/2/{path}", self.account.api_url)
+    }
+
+    fn step(&self, request: Request) -> Step {
+        Step::Request(self.signed(request))
+    }
+
+    /// The server rejects a request whose URL is invalid, so that one is left unsigned.
+    fn signed(&self, request: Request) -> Request {
+        let nonce = hex(&hmac_sha256(&self.cx.random, &self.responses.len().to_be_bytes())[..16]);
+        match self.account.authorization(&request, &nonce, self.cx.now) {
+            Some(authorization) => request.header("authorization", authorization),
+            None => request,
+        }
+    }
+
+    /// An id in the `data` of a successful response.
+    fn field(&self, response: &Response, name: &str) -> Result<String, Reason> {
+        let id = response.json()["data"][name].id();
+        id.filter(|_| response.status.is_success()).ok_or_else(|| self.reason(response))
+    }
+
+    fn reason(&self, response: &Response) -> Reason {
+        let by_status = Reason::from_status(response);
+        let reason = match response.status.as_u16() {
+            400 => Reason::new(ErrorClass::ContentRejected, "X rejected the content."),
+            401 => Reason::new(ErrorClass::AuthExpired, "X rejected the credentials.").fix(
+                "Check `consumer_key`, `consumer_secret`, `token`, `token_secret` and the node's clock.",
+            ),
+            402 => Reason::new(ErrorClass::ConfigError, "The developer account has no credits left.")
+                .fix("Add credits in the X Developer Console."),
+            403 => Reason::new(ErrorClass::ConfigError, "X denied access.").fix(PERMISSION_FIX),
+            429 => {
+                return Reason { retry_after: self.reset(response).or(by_status.retry_after), ..by_status };
+            }
+            _ => return by_status,
+        };
+        Reason { code: by_status.code, ..reason }
+    }
+
+    /// The time until every exhausted limit is reset.
+    fn reset(&self, response: &Response) -> Option<Duration> {
+        let number =
+            |limit: &str, name: &str| response.header(&format!("{limit}-{name}"))?.parse::<u64>().ok();
+        let exhausted = RATE_LIMITS.into_iter().filter(|limit| number(limit, "remaining").unwrap_or(0) == 0);
+        let reset = exhausted.filter_map(|limit| number(limit, "reset")).max()?;
+        Some(Duration::from_secs(reset.saturating_sub(self.cx.now.seconds()).max(1)))
+    }
+}
+
+/// Whether an error is about the app's access, and not about the recipient.
+fn is_app_problem(error: &Value) -> bool {
+    let kind = error["type"].text();
+    ["oauth1-permissions", "client-forbidden", "unsupported-authentication"]
+        .iter()
+        .any(|it| kind.ends_with(it))
+}

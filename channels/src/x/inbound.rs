@@ -1,0 +1,201 @@
+//! Reads X's webhooks. The X Activity API wraps the Account Activity API's payload in `data.payload`.
+
+use serde_json::Value;
+
+use crate::lenient::Lenient as _;
+use crate::render::{payload, readable};
+use crate::{
+    Address, Echo, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile, Receipt,
+    ReceiptStatus, ReceiptTarget, Time,
+};
+
+const MESSAGES: &str = "direct_message_events";
+const TYPING: &str = "direct_message_indicate_typing_events";
+const READS: &str = "direct_message_mark_read_events";
+const PAYLOAD: &str = "/data/payload";
+
+/// A webhook body.
+struct Activity<'a> {
+    account: String,
+    payload: &'a Value,
+}
+
+/// The events of a verified body. `user_id` is the account if the body names none.
+pub(super) fn events(body: &[u8], user_id: &str) -> Vec<InboundEvent> {
+    let Ok(body @ Value::Object(_)) = serde_json::from_slice::<Value>(body) else {
+        return vec![InboundEvent::ignored("", Ignored::Malformed)];
+    };
+    let activity = Activity::new(&body, user_id);
+    let entries = |list: &str| activity.payload[list].list().iter();
+    let mut events: Vec<Option<InboundEvent>> = Vec::new();
+    events.extend(entries(MESSAGES).map(|entry| activity.message(entry)));
+    events
+        .extend(entries(TYPING).map(|entry| activity.signal(entry, "typing", |_| InboundKind::Typing(true))));
+    events.extend(entries(READS).map(|entry| activity.signal(entry, "read", read)));
+    if body["data"]["event_type"] == "chat.received" {
+        events.push(activity.encrypted(&body["data"]["event_uuid"]));
+    }
+    if events.is_empty() {
+        return vec![activity.ignored(Ignored::Notice)];
+    }
+    events.into_iter().map(|event| event.unwrap_or_else(|| activity.ignored(Ignored::Malformed))).collect()
+}
+
+/// The body without the events and profiles of these customers; `None` if it has none of them.
+pub(super) fn without(body: &[u8], user_id: &str, customers: &[Address]) -> Option<String> {
+    let original: Value = serde_json::from_slice(body).ok()?;
+    let activity = Activity::new(&original, user_id);
+    let is_listed = |id: &str| customers.iter().any(|customer| customer.value == id);
+    let mut body = original.clone();
+    let payload = body.pointer_mut(if original.pointer(PAYLOAD).is_some() { PAYLOAD } else { "" })?;
+    for list in [MESSAGES, TYPING, READS] {
+        if let Some(Value::Array(entries)) = payload.get_mut(list) {
+            entries.retain(|entry| !activity.customer(entry).is_some_and(|(id, _)| is_listed(&id)));
+        }
+    }
+    if let Some(Value::Object(users)) = payload.get_mut("users") {
+        users.retain(|id, _| !is_listed(id));
+    }
+    (body != original).then(|| body.to_string())
+}
+
+impl<'a> Activity<'a> {
+    fn new(body: &'a Value, user_id: &str) -> Self {
+        let account = body["for_user_id"].id().or_else(|| body["data"]["filter"]["user_id"].id());
+        let payload = body.pointer(PAYLOAD).unwrap_or(body);
+        Self { account: account.unwrap_or_else(|| user_id.to_owned()), payload }
+    }
+
+    fn ignored(&self, why: Ignored) -> InboundEvent {
+        InboundEvent::ignored(&self.account, why)
+    }
+
+    /// The other party of an entry, and whether that party sent it.
+    fn customer(&self, entry: &Value) -> Option<(String, bool)> {
+        let entry = entry.get("message_create").unwrap_or(entry);
+        let sender = entry["sender_id"].id()?;
+        if sender == self.account {
+            Some((entry["target"]["recipient_id"].id()?, false))
+        } else {
+            Some((sender, true))
+        }
+    }
+
+    fn event(
+        &self,
+        customer: String,
+        provider_id: String,
+        time: Option<Time>,
+        kind: InboundKind,
+    ) -> InboundEvent {
+        let user = &self.payload["users"][&customer];
+        let user = user.get("data").unwrap_or(user);
+        let username = user["username"].string().or_else(|| user["screen_name"].string());
+        let profile = Profile { name: user["name"].string(), username, ..Profile::default() };
+        let (account, addresses) = (self.account.clone(), vec![Address::user(customer)]);
+        InboundEvent { account, addresses, provider_id, sent_at: time, profile, kind }
+    }
+
+    fn message(&self, entry: &Value) -> Option<InboundEvent> {
+        if !entry["message_create"].is_object() {
+            return Some(self.ignored(Ignored::Notice));
+        }
+        let (customer, is_inbound) = self.customer(entry)?;
+        let data = &entry["message_create"]["message_data"];
+        let message = content(data);
+        let is_empty = message.text.is_empty() && message.files.is_empty();
+        let kind = match (is_inbound, is_empty) {
+            (true, false) => InboundKind::Message(message),
+            (true, true) => InboundKind::Unsupported {
+                kind: data["attachment"]["type"].as_str().unwrap_or("empty").to_owned(),
+            },
+            (false, false) if customer != self.account => {
+                InboundKind::Echo(Echo { message, correlation: None })
+            }
+            (false, _) => return Some(self.ignored(Ignored::Notice)),
+        };
+        Some(self.event(customer, entry["id"].id()?, entry["created_timestamp"].number().map(Time), kind))
+    }
+
+    /// A typing or read event, which has no id. Those of the account itself are ignored.
+    fn signal(&self, entry: &Value, name: &str, kind: fn(Time) -> InboundKind) -> Option<InboundEvent> {
+        let (customer, true) = self.customer(entry)? else { return Some(self.ignored(Ignored::Notice)) };
+        let time = Time(entry["created_timestamp"].number()?);
+        let provider_id = format!("{name}:{customer}:{}", time.0);
+        Some(self.event(customer, provider_id, Some(time), kind(time)))
+    }
+
+    /// A message of X Chat, which only the participants' devices can decrypt.
+    fn encrypted(&self, event_id: &Value) -> Option<InboundEvent> {
+        let chat = self.payload;
+        if chat["conversation_id"].text().starts_with('g') {
+            return Some(self.ignored(Ignored::Group));
+        }
+        let sender = chat["sender_id"].id()?;
+        if sender == self.account {
+            return Some(self.ignored(Ignored::Notice));
+        }
+        let kind = InboundKind::Unsupported { kind: "encrypted".to_owned() };
+        let id = chat["id"].id().or_else(|| event_id.id())?;
+        Some(self.event(sender, id, chat["created_at_msec"].number().map(Time), kind))
+    }
+}
+
+fn read(time: Time) -> InboundKind {
+    let target = ReceiptTarget::Watermark(time);
+    InboundKind::Receipt(Receipt { target, status: ReceiptStatus::Read, correlation: None })
+}
+
+/// Restores the text as it was typed: X escapes it, shortens its links, and appends a link to its attachment.
+fn content(data: &Value) -> InboundMessage {
+    let attachment = &data["attachment"];
+    let file = media(&attachment["media"]);
+    let escaped = data["text"].text();
+    let mut text = escaped.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+    if let (Some(_), Some(link)) = (&file, attachment["media"]["url"].string()) {
+        text = text.replace(&link, "");
+    }
+    let links = data["entities"]["urls"].list().iter();
+    let mut links: Vec<(String, String)> =
+        links.filter_map(|link| link["url"].string().zip(link["expanded_url"].string())).collect();
+    links.sort_unstable();
+    links.dedup();
+    // In reverse order, a link comes before any other that is its prefix.
+    for (short, expanded) in links.iter().rev() {
+        text = text.replace(short, expanded);
+    }
+    InboundMessage {
+        text: readable::lines([text, location(&attachment["location"]).unwrap_or_default()]),
+        files: file.into_iter().collect(),
+        reply_to: None,
+        answer: payload::decode(data["quick_reply_response"]["metadata"].text()),
+    }
+}
+
+/// An image, or the best MP4 variant of a video, animation or voice note.
+fn media(media: &Value) -> Option<MediaRef> {
+    let variants = media["video_info"]["variants"].list().iter();
+    let videos = variants.filter(|variant| variant["content_type"] == "video/mp4");
+    if let Some(best) = videos.max_by_key(|variant| variant["bitrate"].number()) {
+        let video = MediaRef::typed(best["url"].string()?, "video/mp4");
+        return Some(if media["audio_only"] == true {
+            MediaRef { kind: MediaKind::Voice, ..video }
+        } else {
+            video
+        });
+    }
+    let locator = media["media_url_https"].string().or_else(|| media["media_url"].string())?;
+    Some(MediaRef { locator, kind: MediaKind::Image, ..MediaRef::default() })
+}
+
+fn location(location: &Value) -> Option<String> {
+    let place = &location["shared_place"]["place"];
+    let name = place["full_name"].as_str().unwrap_or(place["name"].text());
+    let shared = &location["shared_coordinate"]["coordinates"]["coordinates"];
+    let point = if shared.is_array() { shared } else { &place["centroid"] };
+    // GeoJSON has the longitude first.
+    match point[1].as_f64().zip(point[0].as_f64()) {
+        Some((latitude, longitude)) => Some(readable::location(latitude, longitude, &[name])),
+        None => (!name.is_empty()).then(|| format!("Location: {name}")),
+    }
+}
