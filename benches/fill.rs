@@ -133,6 +133,7 @@ impl Story {
             creator: customer.clone(),
             data: [("customer.order".to_owned(), "4711".to_owned())].into(),
             reopened: None,
+            channel: None,
         };
         let text = Some("Hello, I have a question about my order.".to_owned());
         let create = Act::Create { birth: Box::new(birth), customer: Some("Customer".into()), text };

@@ -66,6 +66,7 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
         creator: Actor::Party(PartyId(1)),
         data: [].into(),
         reopened: None,
+        channel: None,
     };
     ask(&*router, "create", Act::Create { birth: birth.into(), customer: Some("Kim".into()), text: None })
         .await;
@@ -76,7 +77,7 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     // The process ended before it knew whether the first was named, and before the second was.
     let (named, forgotten) = (written(&files).await.copy, written(&files).await.copy);
     let file = FileId { key: named.key, sha256: [0; 32], scanned: false }.to_string();
-    let notice = Notice::File { file, name: "a".into(), bytes: 1, mime: "text/plain".into() };
+    let notice = Notice::File { file, name: "a".into(), bytes: 1, mime: "text/plain".into(), meta: None };
     ask(&*router, "file", Act::Notice { notice, audience: Audience::All }).await;
 
     let sweeper = Sweeper::new(files.clone(), router.clone(), runtime.clone());

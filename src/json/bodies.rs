@@ -73,9 +73,16 @@ pub struct StaffJoin {
 pub struct Send {
     /// The caller's idempotency ID for this message; unchanged in retries.
     pub id: Option<String>,
-    /// The text, 1 byte to 32 KiB. With `content` or `answer`, it is the plain-text fallback.
-    #[schema(value_type = String, required = true)]
+    /// The text, 1 byte to 32 KiB; required unless `template` is set. With `content` or `answer`, it is the
+    /// plain-text fallback.
+    #[schema(nullable = false)]
     pub text: Option<String>,
+    /// Staff, on a channel: the name of an approved template, which is sent instead of a text.
+    pub template: Option<String>,
+    /// The values of the template's placeholders, in order. An empty or missing one takes its default.
+    pub values: Option<Vec<String>>,
+    /// The seq of the message that this one quotes.
+    pub reply_to: Option<u64>,
     /// Structured content shown with the text.
     pub content: Option<ContentJson>,
     /// A reply to a message with `content`.

@@ -6,8 +6,9 @@ use utoipa::ToSchema;
 use crate::center::StaffRole;
 use crate::session::content::{FieldInput, Kind};
 use crate::session::event::{
-    AfterLeave, CloseWhy, ConcludeWhy, ConsultEnd, DeadlineKind, GoneWhy, LeaveReason, OfferEnd, OnDue,
-    StopWhy, TagScope, UnparkWhy,
+    AfterLeave, AttachmentFailure, CloseWhy, ConcludeWhy, ConsultEnd, DeadlineKind, DeliveryOutcome,
+    DeliveryReason, GoneWhy, LeaveReason, OfferEnd, OnDue, ReceiptStatus, StopWhy, TagScope, TargetKind,
+    TargetRemoval, UnparkWhy,
 };
 use crate::session::{Phase, RecordState};
 use crate::types::{Audience, ConsultMode, PartyId, Role, Via};
@@ -42,6 +43,38 @@ macro_rules! json_enums {
             }
         }
     )+};
+}
+
+json_enums! {
+    /// The kind of a delivery target.
+    TargetKindJson(TargetKind) as TargetKind {
+        Channel = "channel", Webhook = "webhook", Push = "push", Email = "email"
+    }
+    /// Why a delivery target was removed.
+    TargetRemovalJson(TargetRemoval) as TargetRemoval {
+        Requested = "requested", Gone = "gone", Replaced = "replaced", Unconfigured = "unconfigured"
+    }
+    /// The result of a delivery attempt. Further attempts follow `retrying` and `unknown`.
+    DeliveryOutcomeJson(DeliveryOutcome) as DeliveryOutcome {
+        Sent = "sent", Retrying = "retrying", Unknown = "unknown", Failed = "failed", Skipped = "skipped"
+    }
+    /// Why something was not delivered.
+    DeliveryReasonJson(DeliveryReason) as DeliveryReason {
+        Unavailable = "unavailable", RateLimited = "rate_limited", Credentials = "credentials",
+        Timeout = "timeout", ReplyWindowClosed = "reply_window_closed", QuotaExceeded = "quota_exceeded",
+        OptedOut = "opted_out", Unreachable = "unreachable", Unsupported = "unsupported",
+        Template = "template", Rejected = "rejected", Expired = "expired", Unconfigured = "unconfigured",
+        AutomaticLimit = "automatic_limit", Cancelled = "cancelled"
+    }
+    /// What a provider reports about a message. `read` implies `delivered`.
+    ReceiptStatusJson(ReceiptStatus) as ReceiptStatus {
+        Sent = "sent", Delivered = "delivered", Read = "read", Failed = "failed"
+    }
+    /// Why a file from a channel was not stored.
+    AttachmentFailureJson(AttachmentFailure) as AttachmentFailure {
+        Unavailable = "unavailable", TooLarge = "too_large", Type = "type", Infected = "infected",
+        NotAllowed = "not_allowed"
+    }
 }
 
 json_enums! {

@@ -17,7 +17,7 @@ pub(super) fn plain_text(entry: &TranscriptEntry) -> String {
             let missing = answer.values.iter().filter(|(_, value)| !entry.text.contains(value));
             missing.map(|(field, value)| format!("{field}: {value}")).collect()
         }
-        Rich::Attributes(_) => Vec::new(),
+        Rich::Attributes(_) | Rich::Template(_) => Vec::new(),
     };
     let missing = details.iter().filter(|detail| !entry.text.contains(*detail));
     missing.fold(entry.text.clone(), |text, detail| text + "\n" + detail)

@@ -5,7 +5,8 @@ use holdfast::edge::acts::ACTS;
 use super::tree::{File, Tree, expect_none};
 
 /// Acts that only the server requests.
-const INTERNAL: [&str; 1] = ["Answer"];
+const INTERNAL: [&str; 5] =
+    ["Answer", "AttachmentFailed", "AttachmentStored", "ReceiveChannelEvent", "RecordDelivery"];
 
 const DECLARATION: &str = "core/src/session/input.rs";
 

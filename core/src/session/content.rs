@@ -20,6 +20,27 @@ pub enum Rich {
     Answer(Answer),
     /// Opaque attributes that a client of another API attached and expects back, named by its adapter.
     Attributes(BTreeMap<String, String>),
+    Template(Template),
+}
+
+/// A message that a provider has approved for use outside the reply window. The message's text is its
+/// rendered form.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct Template {
+    /// Its key in the channel's configuration.
+    #[row(1)]
+    #[show]
+    pub key: String,
+    /// The values of `{{1}}`, `{{2}}` and so on. In an act, an empty or missing one takes its default.
+    #[row(2)]
+    pub values: Vec<String>,
+    /// Its name at the provider. The session fills this in, like `language`.
+    #[row(3, default)]
+    #[show]
+    pub name: String,
+    #[row(4, default)]
+    #[show]
+    pub language: String,
 }
 
 /// Content to display or to answer.
@@ -174,6 +195,7 @@ impl Rich {
         match self {
             Self::Content(content) => content.texts(&mut each),
             Self::Attributes(attributes) => attributes.values_mut().for_each(each),
+            Self::Template(template) => template.values.iter_mut().for_each(each),
             Self::Answer(answer) => {
                 answer.picked.iter_mut().for_each(&mut each);
                 answer.values.iter_mut().for_each(|(id, value)| {
@@ -209,7 +231,7 @@ impl Rich {
             Self::Answer(answer) if answer.picked.len().max(answer.values.len()) > limits::CONTENT_ITEMS => {
                 Err(Refusal::TooLarge { field, limit: limits::CONTENT_ITEMS as u64 })
             }
-            Self::Answer(_) | Self::Attributes(_) => Ok(()),
+            Self::Answer(_) | Self::Attributes(_) | Self::Template(_) => Ok(()),
         }
     }
 }

@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 use crate::codec::{Redacted, Row};
 use crate::session::content::Rich;
 use crate::session::event::{
-    Actor, AfterLeave, Consult, Event, Identified, Notice, Park, Pull, ReservationCommand, SessionInit,
-    TagChange, Target,
+    Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, DeliveryRecorded,
+    DeliveryTarget, Event, Identified, Notice, Park, Pull, RemoveDeliveryTarget, ReservationCommand,
+    SessionInit, StartOnChannel, TagChange, Target,
 };
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Terms, Time};
 
@@ -41,7 +42,7 @@ pub struct ActRequest {
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 #[peer(tag = 7)]
 pub enum Act {
-    /// Always the first input of a session.
+    /// The first input of a web chat.
     #[peer(1)]
     Create {
         #[peer(13)] birth: Box<SessionInit>,
@@ -62,9 +63,15 @@ pub enum Act {
         /// invitation's id, and this is the id that the first release gave the same request.
         #[peer(27)] holder: Option<MessageId>,
     },
-    /// Sends a message.
+    /// Sends a message. The text of a template is empty, and the session fills it in.
     #[peer(3)]
-    Send { #[peer(10)] text: String, #[peer(28)] rich: Option<Box<Rich>>, #[peer(11)] audience: Audience },
+    Send {
+        #[peer(10)] text: String,
+        #[peer(28)] rich: Option<Box<Rich>>,
+        #[peer(11)] audience: Audience,
+        /// The message that it quotes.
+        #[peer(70)] reply_to: Option<Seq>,
+    },
     #[peer(4)]
     Notice { #[peer(18)] notice: Notice, #[peer(11)] audience: Audience },
     /// A typing indicator, which is never stored. Only staff see the preview.
@@ -136,6 +143,30 @@ pub enum Act {
     /// Adds and removes tags.
     #[peer(65)]
     Tags(#[peer(65)] TagChange),
+    /// Adds a target, or updates the address of the same one.
+    #[peer(70)]
+    AddDeliveryTarget(#[peer(71)] Box<DeliveryTarget>),
+    #[peer(71)]
+    RemoveDeliveryTarget(#[peer(72)] RemoveDeliveryTarget),
+    /// The worker's report of a delivery attempt.
+    #[peer(72)]
+    RecordDelivery(#[peer(73)] DeliveryRecorded),
+    /// Sends the failed message `seq` to the channel again.
+    #[peer(73)]
+    Resend { #[peer(74)] seq: Seq },
+    /// May be the first input of a session.
+    #[peer(74)]
+    ReceiveChannelEvent(#[peer(75)] Box<ChannelEvent>),
+    #[peer(75)]
+    AttachmentStored(#[peer(76)] Box<AttachmentStored>),
+    #[peer(76)]
+    AttachmentFailed(#[peer(77)] AttachmentFailed),
+    /// Retracts the sender's message `seq`.
+    #[peer(77)]
+    Retract { #[peer(74)] seq: Seq },
+    /// The first input of a session that staff start on a channel.
+    #[peer(78)]
+    StartOnChannel(#[peer(78)] Box<StartOnChannel>),
 }
 
 /// One action in a bot's turn.
@@ -155,7 +186,28 @@ impl Act {
     /// A plain text message.
     #[must_use]
     pub fn say(text: impl Into<String>, audience: Audience) -> Self {
-        Self::Send { text: text.into(), rich: None, audience }
+        Self::Send { text: text.into(), rich: None, audience, reply_to: None }
+    }
+
+    /// The initial data of the session that this act may create.
+    #[must_use]
+    pub fn birth(&self) -> Option<&SessionInit> {
+        match self {
+            Self::Create { birth, .. } => Some(birth),
+            Self::ReceiveChannelEvent(event) => event.birth.as_deref(),
+            Self::StartOnChannel(start) => Some(&start.birth),
+            _ => None,
+        }
+    }
+
+    /// See [`Self::birth`].
+    pub fn birth_mut(&mut self) -> Option<&mut SessionInit> {
+        match self {
+            Self::Create { birth, .. } => Some(birth),
+            Self::ReceiveChannelEvent(event) => event.birth.as_deref_mut(),
+            Self::StartOnChannel(start) => Some(&mut start.birth),
+            _ => None,
+        }
     }
 }
 

@@ -42,6 +42,9 @@ impl Act {
         let (after_close, rate_limit) = match self {
             Self::Send { .. } | Self::Notice { .. } => (AfterClose::Rejected, Some(RateBucket::Events)),
             Self::Typing { .. } => (AfterClose::Rejected, Some(RateBucket::Typing)),
+            Self::Resend { .. } | Self::Retract { .. } | Self::AddDeliveryTarget(_) => {
+                (AfterClose::Rejected, Some(RateBucket::Events))
+            }
             Self::Data { .. } | Self::Tags(_) => (AfterClose::Allowed, Some(RateBucket::Events)),
             Self::Accept { .. } | Self::Decline { .. } | Self::Pull(_) => (AfterClose::DuringFollowUp, None),
             Self::Note { .. }
@@ -50,6 +53,11 @@ impl Act {
             | Self::Answer { .. }
             | Self::Turn { .. }
             | Self::Identified(_)
+            | Self::RemoveDeliveryTarget(_)
+            | Self::RecordDelivery(_)
+            | Self::ReceiveChannelEvent(_)
+            | Self::AttachmentStored(_)
+            | Self::AttachmentFailed(_)
             | Self::RemoveFile { .. } => (AfterClose::Allowed, None),
             Self::Create { .. }
             | Self::Join { .. }
@@ -59,6 +67,7 @@ impl Act {
             | Self::Consult(_)
             | Self::EndConsult { .. }
             | Self::Park(_)
+            | Self::StartOnChannel(_)
             | Self::Transfer { .. } => (AfterClose::Rejected, None),
         };
         ActProperties { after_close, rate_limit }
@@ -81,14 +90,14 @@ impl EventKind {
             | Self::Unparked(_)
             | Self::TagsChanged(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
-            Self::Message { .. } => (false, Some(TextField::Message)),
-            Self::Notice(_) => (false, Some(TextField::Notice)),
+            Self::Message { .. } | Self::MessageEdited(_) => (false, Some(TextField::Message)),
+            Self::Notice(_) | Self::AttachmentPending(_) => (false, Some(TextField::Notice)),
             Self::Data { set, .. } => {
                 (false, Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))))
             }
             Self::Note { .. } | Self::ConsultRequested(_) => (false, Some(TextField::Note)),
             Self::Left { .. }
-            | Self::Away(_)
+            | Self::Away { .. }
             | Self::Back(_)
             | Self::Step { .. }
             | Self::Offered { .. }
@@ -102,6 +111,16 @@ impl EventKind {
             | Self::ConsultOfferEnded(_)
             | Self::ConsultAccepted(_)
             | Self::ConsultEnded(_)
+            | Self::DeliveryTargetAdded(_)
+            | Self::DeliveryTargetRemoved(_)
+            | Self::DeliveryRecorded(_)
+            | Self::DeliveryStatus(_)
+            | Self::ResendRequested(_)
+            | Self::AttachmentFailed(_)
+            | Self::Reaction(_)
+            | Self::MessageDeleted(_)
+            | Self::Superseded
+            | Self::OptOutChanged(_)
             | Self::Unknown(_) => (false, None),
         };
         EventProperties { changes_head, text }

@@ -111,4 +111,31 @@ pub enum Refusal {
     #[error("there is no such tag")]
     #[peer(67)]
     NoTag,
+    #[error("the channel's reply window is closed or its quota is used up")]
+    #[peer(70)]
+    ReplyWindowClosed,
+    #[error("the customer has opted out of messages on this channel")]
+    #[peer(71)]
+    OptedOut,
+    #[error("the conversation is not on a configured channel")]
+    #[peer(72)]
+    NoChannel,
+    #[error("the channel has no such template")]
+    #[peer(73)]
+    NoTemplate,
+    #[error("there is no such message")]
+    #[peer(74)]
+    NoMessage,
+    #[error("the delivery of this message has not failed")]
+    #[peer(75)]
+    NotFailed,
+    #[error("the message can no longer be retracted")]
+    #[peer(76)]
+    RetractExpired,
+    #[error("a message to a channel cannot be retracted")]
+    #[peer(77)]
+    AlreadySent,
+    #[error("the customer has no identifier")]
+    #[peer(78)]
+    NoIdentifier,
 }

@@ -18,6 +18,7 @@ use crate::json::acts::{self, ActBody, Write};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
+use crate::session::event::MESSAGING_LEVEL;
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::{Principal, RequestError};
@@ -127,6 +128,49 @@ pub async fn end_consult(
     let consult = Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoConsult)?);
     let id = key.id(&shared, None)?;
     ops::write(&shared, author.who, author.session, (id, None), Act::EndConsult { consult }).await
+}
+
+/// Send a failed message to the channel again
+#[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/resend", tag = "work",
+    request_body = bodies::Bare, params(("seq" = u64, Path, description = "The seq of the message.")),
+    responses((status = 200, body = Written), (status = 404, description = "no_message or no_channel"),
+        (status = 409, description = "not_failed, reply_window_closed or opted_out")))]
+pub async fn resend(
+    State(shared): SharedState,
+    author: Author<true>,
+    params: RawPathParams,
+    key: Key,
+    Body(body): Body<bodies::Bare>,
+) -> Result {
+    let act = Act::Resend { seq: message_seq(&shared, &params)? };
+    let id = key.id(&shared, body.id.as_deref())?;
+    ops::write(&shared, author.who, author.session, (id, None), act).await
+}
+
+/// Retract one of your own messages
+#[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/retract", tag = "work",
+    request_body = bodies::Bare, params(("seq" = u64, Path, description = "The seq of the message.")),
+    responses((status = 200, body = Written), (status = 404, description = "no_message"),
+        (status = 409, description = "already_sent"), (status = 410, description = "retract_expired")))]
+pub async fn retract(
+    State(shared): SharedState,
+    author: Author<true>,
+    params: RawPathParams,
+    key: Key,
+    Body(body): Body<bodies::Bare>,
+) -> Result {
+    let act = Act::Retract { seq: message_seq(&shared, &params)? };
+    let id = key.id(&shared, body.id.as_deref())?;
+    ops::write(&shared, author.who, author.session, (id, None), act).await
+}
+
+/// The message in the path of a messaging act, to which a node of an older release would not respond.
+fn message_seq(shared: &ApiState, params: &RawPathParams) -> Result<Seq> {
+    if shared.router.center().level < MESSAGING_LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
+    let text = params.iter().find(|(name, _)| *name == "seq").map(|(_, text)| text);
+    Ok(Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoMessage)?))
 }
 
 /// Accept an offer

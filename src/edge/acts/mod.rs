@@ -19,7 +19,7 @@ use super::ApiState;
 use super::http::body;
 use super::http::layers::Surface;
 use super::resource::Routes;
-use crate::json::acts::{ActBody, consult, park, pull, tags};
+use crate::json::acts::{ActBody, consult, messaging, park, pull, tags};
 use crate::json::bodies;
 use crate::json::errors::Problem;
 use crate::json::schema::{self, Schemas};
@@ -64,7 +64,11 @@ pub const ACTS: &[ActRoute] = &[
 ];
 
 /// Socket operations whose REST route takes its parameters from the path.
-const SOCKET_ACTS: &[ActRoute] = &[for_staff::<consult::EndConsult>("end_consult", "", "")];
+const SOCKET_ACTS: &[ActRoute] = &[
+    for_staff::<consult::EndConsult>("end_consult", "", ""),
+    for_staff::<messaging::Resend>("resend", "", ""),
+    for_staff::<messaging::Retract>("retract", "", ""),
+];
 
 /// The routes of a listener that perform acts: those of the table, and those with other parameters.
 pub fn routes(surface: Surface) -> Routes {
@@ -74,6 +78,8 @@ pub fn routes(surface: Surface) -> Routes {
             .routes(routes!(handlers::staff_typing))
             .routes(routes!(handlers::remove))
             .routes(routes!(handlers::end_consult))
+            .routes(routes!(handlers::resend))
+            .routes(routes!(handlers::retract))
             .routes(routes!(handlers::accept))
             .routes(routes!(handlers::decline))
             .routes(routes!(handlers::turn)),

@@ -68,6 +68,7 @@ async fn create(
         creator: by.clone(),
         data,
         reopened: None,
+        channel: None,
     };
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };

@@ -195,6 +195,7 @@ async fn tell(
         name: file.name.clone(),
         bytes: received.bytes,
         mime: received.mime.to_owned(),
+        meta: None,
     };
     let (by, after) = (file.who.by.clone(), file.after.map(Seq));
     let ask =

@@ -44,7 +44,7 @@ pub fn sent(rich: Option<&Rich>) -> (Cow<'static, str>, Option<Value>) {
             kept.get(ATTRIBUTES).and_then(|text| serde_json::from_str(text).ok()),
         ),
         Some(Rich::Answer(answer)) => (TEXT.into(), Some(relating_to(position::index(answer.to)))),
-        Some(Rich::Content(_)) | None => (TEXT.into(), None),
+        Some(Rich::Content(_) | Rich::Template(_)) | None => (TEXT.into(), None),
     }
 }
 

@@ -168,7 +168,7 @@ impl Cast {
         let mut message =
             self.said((position::index(event.seq), event.at), by, kind, text.map(str::to_owned));
         match &event.what {
-            EventKind::Message { text, rich } => {
+            EventKind::Message { text, rich, .. } => {
                 let (kind, sent) = attributes::sent(rich.as_deref());
                 message.message_type = Some(kind);
                 message.event_attributes = sent.or(message.event_attributes);
@@ -244,7 +244,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         EventKind::Closed { why: CloseWhy::Idle } => ("IdleClose", None, Some("")),
         EventKind::Notice(Notice::Read(_))
         | EventKind::Created(_)
-        | EventKind::Away(_)
+        | EventKind::Away { .. }
         | EventKind::Back(_)
         | EventKind::Data { .. }
         | EventKind::Step { .. }
@@ -269,6 +269,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::Unparked(_)
         | EventKind::TagsChanged(_)
         | EventKind::ReplyDeadlineMissed(_)
+        | crate::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })
 }

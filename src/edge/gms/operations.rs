@@ -145,6 +145,7 @@ fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (Str
         creator: Actor::Party(PartyId(1)),
         data,
         reopened: None,
+        channel: None,
     };
     let nick = form.get("nickname").unwrap_or(if full.is_empty() { "Customer" } else { &full });
     (nick.to_owned(), birth)

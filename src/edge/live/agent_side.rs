@@ -336,6 +336,7 @@ pub fn offer<'a>(reservation: ReservationId, held: &'a Held, about: Option<&Abou
         queue: held.queue.clone(),
         deadline: Moment(held.deadline),
         service: head.map(|head| head.service.clone()),
+        channel: head.and_then(|head| head.channel.clone()),
         nick: customer.map(|party| party.nick.clone()).or_else(|| about?.nick.clone()),
         afterwards: head.is_some_and(|head| head.ended.is_some()),
         summary: summary.and_then(|summary| summary.data.get("system.summary").cloned()),

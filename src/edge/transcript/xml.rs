@@ -71,7 +71,7 @@ impl Xml {
                 };
                 new_party(xml, &common, party, (staff, &data))
             }
-            EventKind::Message { text, rich } => {
+            EventKind::Message { text, rich, .. } => {
                 let message = common.open(xml, "message", common.by).write_inner_content(|xml| {
                     text_element(xml, "msgText", &[], text)?;
                     items(xml, &structured(rich.as_deref()))
@@ -87,7 +87,7 @@ impl Xml {
             ),
             EventKind::IdleAlert { .. } => common.notice(xml, "IDLE_CONTROL_ALERT", "", &BTreeMap::new()),
             EventKind::Left { party, reason, then } => party_left(xml, &common, *party, (*reason, *then)),
-            EventKind::Away(_)
+            EventKind::Away { .. }
             | EventKind::Back(_)
             | EventKind::Data { .. }
             | EventKind::Step { .. }
@@ -112,6 +112,7 @@ impl Xml {
             | EventKind::Unparked(_)
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
+            | crate::session::event::messaging_event!()
             | EventKind::Unknown(_) => Ok(()),
         }
     }
@@ -216,6 +217,7 @@ fn structured(rich: Option<&Rich>) -> BTreeMap<String, String> {
         Some(Rich::Content(content)) => ("content", serde_json::to_string(&ContentJson::from(content))),
         Some(Rich::Answer(answer)) => ("answer", serde_json::to_string(&AnswerJson::from(answer))),
         Some(Rich::Attributes(attributes)) => return attributes.clone(),
+        Some(Rich::Template(template)) => return [("template".to_owned(), template.key.clone())].into(),
         None => return BTreeMap::new(),
     };
     BTreeMap::from([(json.0.to_owned(), json.1.unwrap_or_default())])
@@ -241,7 +243,7 @@ fn notice(xml: &mut Out<'_>, common: &Common, notice: &Notice) -> io::Result<()>
             ("USER_CUSTOM", data.as_str(), BTreeMap::from([("name".to_owned(), name.clone())]))
         }
         Notice::Nick(nick) => ("USER_UPDATE_NICK", nick.as_str(), BTreeMap::new()),
-        Notice::File { file, name, bytes, mime } => {
+        Notice::File { file, name, bytes, mime, .. } => {
             let data = [("file-id", file.clone()), ("file-name", name.clone()), ("mime-type", mime.clone())];
             let mut data: BTreeMap<_, _> =
                 data.into_iter().map(|(key, value)| (key.to_owned(), value)).collect();

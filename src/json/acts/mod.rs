@@ -1,6 +1,7 @@
 //! Converts request bodies to acts, for both REST and WebSocket. The session checks limits and permissions.
 
 pub mod consult;
+pub mod messaging;
 pub mod park;
 pub mod pull;
 pub mod tags;
@@ -36,12 +37,17 @@ pub struct Write {
 impl ActBody for bodies::Send {
     fn into_write(self) -> Write {
         let act = audience(self.to, self.audience.as_deref()).and_then(|audience| {
+            let reply_to = self.reply_to.map(Seq);
+            let has_content = self.text.is_some() || self.content.is_some() || self.answer.is_some();
+            if let Some(rich) = messaging::template(self.template, self.values, has_content)? {
+                return Ok(Act::Send { text: String::new(), rich: Some(rich), audience, reply_to });
+            }
             // With structured content, the session reports the missing text as an empty one.
-            if self.text.is_none() && self.content.is_none() && self.answer.is_none() {
+            if !has_content {
                 return Err(Problem::field(Code::MalformedJson, "text", "missing field `text`"));
             }
             let rich = rich(self.content, self.answer)?;
-            Ok(Act::Send { text: self.text.unwrap_or_default(), rich, audience })
+            Ok(Act::Send { text: self.text.unwrap_or_default(), rich, audience, reply_to })
         });
         Write { id: self.id, after: self.after, act }
     }
@@ -74,6 +80,7 @@ fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
             name: required("name", body.name)?,
             bytes: required("bytes", body.bytes)?,
             mime: required("mime", body.mime)?,
+            meta: None,
         }),
         "nick" => Ok(Notice::Nick(required("nick", body.nick)?)),
         "read" => Ok(Notice::Read(Seq(required("seq", body.seq)?))),

@@ -114,6 +114,7 @@ impl<'a> From<&'a Identified> for EventKindJson<'a> {
             verified: event.verified,
             previous: event.previous.as_ref().map(PreviousJson::from),
             tags: &event.tags,
+            blocked: event.blocked,
         }
     }
 }

@@ -4,6 +4,8 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 pub mod center;
+mod kinds;
+mod messaging;
 mod notice;
 
 use std::collections::BTreeMap;
@@ -12,6 +14,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use self::center::{Invitee, PreviousJson, ReasonsJson, RequirementsJson};
+use self::messaging::{MessageMetaJson, TemplateJson};
 use self::notice::NoticeJson;
 use super::content::{AnswerJson, ContentJson};
 use super::enums::{
@@ -20,9 +23,7 @@ use super::enums::{
     StopReasonJson, TagScopeJson, UnparkReasonJson, ViaJson,
 };
 use super::time::Moment;
-use crate::session::content::Rich;
-use crate::session::event::{Actor, Event, EventKind, Party, SessionInit, StepState, Target};
-use crate::types::Via;
+use crate::session::event::{Actor, Event, Party};
 
 /// An entry of a session's journal, identified by `type` and, for a notice, by `kind`. Later releases add
 /// types, kinds, fields and enum values: a client must ignore what it does not know, and still advance `seq`.
@@ -82,6 +83,10 @@ enum EventKindJson<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         reopens: Option<String>,
+        /// The messaging channel; absent for a web chat.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        channel: Option<&'a str>,
     },
     /// A party joined.
     Joined {
@@ -101,7 +106,7 @@ enum EventKindJson<'a> {
     Back {
         party: u32,
     },
-    /// A text, with at most one of `content`, `answer` and the `attributes` of a Genesys client.
+    /// A text, with at most one of `content`, `answer`, `template` and the `attributes` of a Genesys client.
     Message {
         text: &'a str,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -113,6 +118,12 @@ enum EventKindJson<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         attributes: Option<&'a BTreeMap<String, String>>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        template: Option<TemplateJson<'a>>,
+        #[serde(flatten)]
+        #[schema(inline)]
+        meta: MessageMetaJson<'a>,
     },
     Notice(#[schema(inline)] NoticeJson<'a>),
     /// Userdata changed.
@@ -210,6 +221,9 @@ enum EventKindJson<'a> {
         previous: Option<PreviousJson<'a>>,
         /// The contact's tags.
         tags: &'a [String],
+        /// Present if the contact is blocked.
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        blocked: bool,
     },
     /// A colleague was invited. The `seq` of this event identifies the consult.
     ConsultRequested {
@@ -270,6 +284,19 @@ enum EventKindJson<'a> {
         #[schema(nullable = false)]
         agent: Option<&'a str>,
     },
+    DeliveryTargetAdded(#[schema(inline)] messaging::DeliveryTargetAddedJson<'a>),
+    DeliveryTargetRemoved(#[schema(inline)] messaging::DeliveryTargetRemovedJson),
+    DeliveryRecorded(#[schema(inline)] messaging::DeliveryRecordedJson<'a>),
+    DeliveryStatus(#[schema(inline)] messaging::DeliveryStatusJson<'a>),
+    ResendRequested(#[schema(inline)] messaging::ResendRequestedJson),
+    AttachmentPending(#[schema(inline)] messaging::AttachmentPendingJson<'a>),
+    AttachmentFailed(#[schema(inline)] messaging::AttachmentFailedJson),
+    Reaction(#[schema(inline)] messaging::ReactionJson<'a>),
+    MessageEdited(#[schema(inline)] messaging::MessageEditedJson<'a>),
+    MessageDeleted(#[schema(inline)] messaging::MessageDeletedJson),
+    OptOutChanged(#[schema(inline)] messaging::OptOutChangedJson),
+    /// This closed conversation accepts no more customer messages; they go to the next one of its thread.
+    Superseded,
     /// Internal bookkeeping, which is never delivered.
     Settled,
     /// An event written by a later release, which this server cannot read.
@@ -346,99 +373,5 @@ impl<'a> EventJson<'a> {
             masked: (event.masked > 0).then_some(event.masked),
             kind: EventKindJson::new(&event.what, staff),
         }
-    }
-}
-
-impl<'a> EventKindJson<'a> {
-    fn new(kind: &'a EventKind, staff: bool) -> Self {
-        match kind {
-            EventKind::Created(init) => Self::created(init, staff),
-            EventKind::Joined(party) => Self::Joined { party: PartyJson::new(party, staff) },
-            EventKind::Left { party, reason, then } => {
-                Self::Left { party: party.0, reason: (*reason).into(), then: (*then).into() }
-            }
-            EventKind::Away(party) => Self::Away { party: party.0 },
-            EventKind::Back(party) => Self::Back { party: party.0 },
-            EventKind::Message { text, rich } => Self::message(text, rich.as_deref()),
-            EventKind::Notice(notice) => Self::Notice(notice.into()),
-            EventKind::Data { set, removed } => Self::Data { set, removed },
-            EventKind::Step { step, state: StepState::Begun | StepState::Entered(_) } => {
-                Self::Flow { step, state: FlowStepState::Begun, result: None }
-            }
-            EventKind::Step { step, state: StepState::Done(result) } => {
-                Self::Flow { step, state: FlowStepState::Done, result: Some(result) }
-            }
-            EventKind::Queued { queue, priority, since, requirements } => {
-                let requirements = requirements.as_deref().filter(|_| staff).map(RequirementsJson::from);
-                Self::Queued { queue, priority: *priority, since: Moment(*since), requirements }
-            }
-            EventKind::Offered { reservation, agent, queue, deadline, reasons } => {
-                let (reservation, deadline) = (reservation.to_string(), Moment(*deadline));
-                let reasons = reasons.as_deref().map(ReasonsJson::from);
-                Self::Offered { reservation, agent: &agent.0, queue, deadline, reasons }
-            }
-            EventKind::OfferEnded { reservation, why } => {
-                Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
-            }
-            EventKind::Assigned { reservation, agent, via } => {
-                let via = (*via != Via::Offer).then(|| (*via).into());
-                Self::Assigned { reservation: reservation.to_string(), agent: &agent.0, via }
-            }
-            EventKind::Concluded { reservation, agent, why } => {
-                Self::Concluded { reservation: reservation.to_string(), agent: &agent.0, why: (*why).into() }
-            }
-            EventKind::Transferred(target) => Self::transferred(target),
-            EventKind::Disposition { code } => Self::Disposition { code },
-            EventKind::Note { text } => Self::Note { text },
-            EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
-            EventKind::Closed { why } => Self::Closed { why: (*why).into() },
-            EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
-            EventKind::FileGone { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
-            EventKind::Identified(it) => it.into(),
-            EventKind::ConsultRequested(it) => it.into(),
-            EventKind::ConsultOffered(it) => it.into(),
-            EventKind::ConsultOfferEnded(it) => it.into(),
-            EventKind::ConsultAccepted(it) => it.into(),
-            EventKind::ConsultEnded(it) => it.into(),
-            EventKind::Parked(it) => it.into(),
-            EventKind::Unparked(it) => it.into(),
-            EventKind::TagsChanged(it) => it.into(),
-            EventKind::ReplyDeadlineMissed(it) => it.into(),
-            EventKind::Settled { .. } => Self::Settled,
-            EventKind::Unknown(_) => Self::Later,
-        }
-    }
-
-    fn transferred(target: &'a Target) -> Self {
-        let (to, r#return) = match target {
-            Target::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
-            Target::Queue(queue) => (TransferTarget::Queue(queue), None),
-            Target::Step { step, returns } => (TransferTarget::Step(step), Some(*returns)),
-        };
-        Self::Transferred { to, r#return }
-    }
-
-    fn created(init: &'a SessionInit, staff: bool) -> Self {
-        let data = init.data.iter().filter(|(key, _)| staff || key.starts_with("customer."));
-        let reopened = init.reopened.as_deref().filter(|_| staff);
-        Self::Created {
-            service: &init.service,
-            unit: staff.then_some(init.unit.as_str()),
-            contact: staff.then_some(&init.contact),
-            identity: init.identity.as_deref().filter(|_| staff),
-            data: data.map(|(key, value)| (key.as_str(), value.as_str())).collect(),
-            thread: reopened.map(|reopened| reopened.thread.to_string()),
-            reopens: reopened.map(|reopened| reopened.reopens.to_string()),
-        }
-    }
-
-    fn message(text: &'a str, rich: Option<&'a Rich>) -> Self {
-        let (content, answer, attributes) = match rich {
-            None => (None, None, None),
-            Some(Rich::Content(content)) => (Some(content.into()), None, None),
-            Some(Rich::Answer(answer)) => (None, Some(answer.into()), None),
-            Some(Rich::Attributes(attributes)) => (None, None, Some(attributes)),
-        };
-        Self::Message { text, content, answer, attributes }
     }
 }

@@ -3,6 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::messaging::MessageMetaJson;
 use crate::session::event::Notice;
 use crate::types::file::FileId;
 
@@ -26,6 +27,9 @@ pub(super) enum NoticeJson<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         scanned: Option<bool>,
+        #[serde(flatten)]
+        #[schema(inline)]
+        meta: MessageMetaJson<'a>,
     },
     /// The sender's new nickname.
     Nick { nick: &'a str },
@@ -33,14 +37,15 @@ pub(super) enum NoticeJson<'a> {
     Read { read: u64 },
 }
 
-impl<'a> From<&'a Notice> for NoticeJson<'a> {
-    fn from(notice: &'a Notice) -> Self {
+impl<'a> NoticeJson<'a> {
+    pub(super) fn new(notice: &'a Notice, staff: bool) -> Self {
         match notice {
             Notice::Url(url) => Self::Url { url },
             Notice::Custom { name, data } => Self::Custom { name, data },
-            Notice::File { file, name, bytes, mime } => {
+            Notice::File { file, name, bytes, mime, meta } => {
+                let meta = MessageMetaJson::new(meta.as_deref(), staff);
                 let scanned = FileId::parse(file).map(|id| id.scanned);
-                Self::File { file, name, bytes: *bytes, mime, here: scanned.is_some(), scanned }
+                Self::File { file, name, bytes: *bytes, mime, here: scanned.is_some(), scanned, meta }
             }
             Notice::Nick(nick) => Self::Nick { nick },
             Notice::Read(seq) => Self::Read { read: seq.0 },

@@ -110,6 +110,7 @@ impl Frame<'_> {
                 audience: audience(self.to, self.audience.as_deref())?,
                 text: required("text", take(&mut self.text))?,
                 rich: rich(self.content.take().map(|it| *it), self.answer.take().map(|it| *it))?,
+                reply_to: None,
             }),
             Op::Notice => self.take_notice()?.into_write().act,
             Op::Typing => Ok(Act::Typing { on: self.on.unwrap_or(true), preview: take(&mut self.preview) }),

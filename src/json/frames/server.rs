@@ -161,6 +161,10 @@ pub struct OfferDetails<'a> {
     pub deadline: Moment,
     #[schema(required)]
     pub service: Option<String>,
+    /// The messaging channel; absent for a web chat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub channel: Option<String>,
     /// The customer's nickname.
     #[schema(required)]
     pub nick: Option<String>,

@@ -217,6 +217,10 @@ pub struct RecordHead<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     thread: Option<String>,
+    /// The messaging channel; absent for a web chat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    channel: Option<&'a str>,
 }
 
 impl<'a> RecordHead<'a> {
@@ -250,6 +254,7 @@ impl<'a> RecordHead<'a> {
             queue: head.queue.as_deref(),
             parked: ParkedState::of(head),
             thread: head.thread.map(|thread| thread.to_string()),
+            channel: head.channel.as_deref(),
         }
     }
 }

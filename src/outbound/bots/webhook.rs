@@ -77,6 +77,6 @@ pub(super) fn add_structure(message: &mut Value, rich: Option<&Rich>) {
     match rich {
         Some(Rich::Content(content)) => message["content"] = json!(ContentJson::from(content)),
         Some(Rich::Answer(answer)) => message["answer"] = json!(AnswerJson::from(answer)),
-        Some(Rich::Attributes(_)) | None => {}
+        Some(Rich::Attributes(_) | Rich::Template(_)) | None => {}
     }
 }

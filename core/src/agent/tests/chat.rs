@@ -106,6 +106,7 @@ impl Side for Chat {
             creator: Actor::Party(PartyId(1)),
             data: std::collections::BTreeMap::new(),
             reopened: None,
+            channel: None,
         };
         let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
         chat.ask(Actor::Party(PartyId(1)), create, now);

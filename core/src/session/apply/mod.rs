@@ -4,9 +4,10 @@
 mod center;
 mod chat;
 mod flow;
+mod messaging;
 mod routing;
 
-use crate::session::event::{AfterLeave, Event, EventKind, SessionInit};
+use crate::session::event::{AfterLeave, Event, EventKind, SessionInit, messaging_event};
 use crate::session::{Ended, Offer, Phase, Session};
 
 impl Session {
@@ -17,6 +18,7 @@ impl Session {
         self.after_leave = AfterLeave::Keep;
         self.apply_kind(event);
         self.apply_center(event);
+        self.apply_messaging(event);
     }
 
     fn apply_kind(&mut self, event: &Event) {
@@ -24,7 +26,7 @@ impl Session {
             EventKind::Created(birth) => self.apply_created(event, birth),
             EventKind::Joined(party) => self.apply_joined(event, party),
             EventKind::Left { party, reason, then } => self.apply_left(event, *party, *reason, *then),
-            EventKind::Away(party) => self.update_party(*party, |here| here.away = Some(event.at)),
+            EventKind::Away { party, .. } => self.update_party(*party, |here| here.away = Some(event.at)),
             EventKind::Back(party) => self.update_party(*party, |here| here.away = None),
             EventKind::Message { rich, .. } => self.apply_message(event, rich.as_deref()),
             EventKind::Notice(notice) => self.apply_notice(event, notice),
@@ -62,6 +64,7 @@ impl Session {
             | EventKind::Unparked(_)
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
+            | messaging_event!()
             | EventKind::Unknown(_) => {}
             EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),
             EventKind::IdleAlert { closes_at } => {

@@ -4,6 +4,7 @@
 mod center;
 mod chat;
 mod custom_flow;
+mod messaging;
 #[cfg(feature = "next")]
 mod next;
 pub(super) mod outcome;
@@ -91,6 +92,8 @@ impl Session {
         let request = &*request;
         let mut decision = if let Some(builder) = self.answer_after_chat(request, rules, now)? {
             builder.finish()
+        } else if let Some(decided) = self.decide_in_any_phase(presence, request, rules, now) {
+            decided?
         } else if let Act::Create { birth, customer, text } = &request.act {
             let mut builder = DecisionBuilder::new(self, rules, now);
             builder.create(&request.by, birth, customer.as_deref(), text.as_deref())?;
@@ -104,7 +107,10 @@ impl Session {
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
             self.dispatch(&caller, request, rules, now)?
         };
-        if let Some(first) = decision.drafts.first_mut() {
+        // An act on a channel may have given its events their ids itself.
+        if decision.drafts.iter().all(|draft| draft.id.is_none())
+            && let Some(first) = decision.drafts.first_mut()
+        {
             first.id = Some(request.id.clone());
         }
         decision.masked = report.places();
@@ -161,7 +167,7 @@ impl Session {
         rules: &'a DecisionContext<'a>,
         now: Time,
     ) -> Result<Option<DecisionBuilder<'a>>, Refusal> {
-        let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All }) =
+        let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All, reply_to }) =
             (&request.by, &request.act)
         else {
             return Ok(None);
@@ -172,7 +178,8 @@ impl Session {
         validate::text("text", text)?;
         let rich = rich.as_ref().map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
         let mut builder = DecisionBuilder::new(self, rules, now);
-        builder.push(request.by.clone(), Audience::All, EventKind::Message { text: text.clone(), rich });
+        let message = EventKind::Message { text: text.clone(), rich, meta: self.quote(*reply_to)? };
+        builder.push(request.by.clone(), Audience::All, message);
         builder.on_answer(text);
         Ok(Some(builder))
     }
@@ -198,8 +205,10 @@ impl Session {
             builder.unpark(&caller.by, UnparkWhy::Staff);
         }
         match &request.act {
-            Act::Send { text, rich, audience } => {
-                return self.message(caller, text, rich.as_deref(), *audience, rules).map(direct);
+            Act::Send { text, rich, audience, reply_to } => {
+                return self
+                    .message(caller, (text, rich.as_deref(), *reply_to), *audience, rules)
+                    .map(direct);
             }
             Act::Notice { notice, audience } => {
                 return self.notice(caller, notice, *audience, rules).map(direct);
@@ -235,8 +244,17 @@ impl Session {
             Act::Pull(pull) => builder.pull(caller, pull)?,
             Act::Park(park) => builder.park(caller, park, request.after)?,
             Act::Tags(change) => builder.change_tags(caller, change)?,
-            // Decided earlier, because it has no caller yet.
-            Act::Create { .. } => {}
+            Act::AddDeliveryTarget(target) => builder.add_delivery_target(caller, target)?,
+            Act::RemoveDeliveryTarget(removal) => builder.remove_delivery_target(caller, removal)?,
+            Act::Resend { seq } => builder.resend(caller, *seq)?,
+            Act::AttachmentStored(stored) => builder.attachment_stored(caller, stored)?,
+            Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
+            Act::Retract { seq } => builder.retract(caller, *seq)?,
+            // Decided earlier, because they need no caller.
+            Act::Create { .. }
+            | Act::ReceiveChannelEvent(_)
+            | Act::RecordDelivery(_)
+            | Act::StartOnChannel(_) => {}
         }
         Ok(builder.finish())
     }

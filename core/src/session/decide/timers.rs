@@ -215,7 +215,7 @@ impl Session {
 impl DecisionBuilder<'_> {
     fn fire(&mut self, due: Due) {
         match due {
-            Due::Away(party) => self.party_event(party, EventKind::Away(party)),
+            Due::Away(party) => self.party_event(party, EventKind::Away { party, seen_seq: None }),
             Due::Back(party) => self.party_event(party, EventKind::Back(party)),
             Due::Absent(party) => {
                 let (reason, then) = (LeaveReason::Absent, AfterLeave::Keep);

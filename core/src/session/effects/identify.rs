@@ -37,6 +37,6 @@ impl Identified {
     #[must_use]
     pub fn new(result: Identification, covers: Seq) -> Self {
         let Identification { contact, verified, previous, tags, stamp } = result;
-        Self { contact_id: contact, verified, previous, tags, covers, stamp }
+        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked: false }
     }
 }

@@ -144,7 +144,7 @@ impl Turn {
             match &mut **rich {
                 // The ids are the bot's own, and it must recognize them.
                 Rich::Answer(answer) => answer.values.iter_mut().for_each(|(_, value)| hide(value)),
-                other @ (Rich::Content(_) | Rich::Attributes(_)) => other.texts(hide),
+                other @ (Rich::Content(_) | Rich::Attributes(_) | Rich::Template(_)) => other.texts(hide),
             }
         }
         self.data.values_mut().chain([&mut self.nick]).for_each(hide);

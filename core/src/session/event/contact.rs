@@ -22,6 +22,9 @@ pub struct Identified {
     /// The stamp of the link, which grows when staff change it; 0 without a link.
     #[row(6, default)]
     pub stamp: u64,
+    /// Whether a block of the contact applies to this conversation.
+    #[row(70)]
+    pub blocked: bool,
 }
 
 not_redacted!(Identified);
@@ -37,6 +40,7 @@ impl Identified {
             tags: Vec::new(),
             covers,
             stamp: 0,
+            blocked: false,
         }
     }
 

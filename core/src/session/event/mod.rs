@@ -7,6 +7,7 @@
 mod consult;
 mod contact;
 mod deadlines;
+mod messaging;
 mod park;
 mod pull;
 mod tags;
@@ -20,6 +21,7 @@ use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, S
 pub use consult::*;
 pub use contact::*;
 pub use deadlines::*;
+pub use messaging::*;
 pub use park::*;
 pub use pull::*;
 pub use tags::*;
@@ -67,13 +69,21 @@ pub enum EventKind {
     Left { #[store(11)] party: PartyId, #[store(12)] reason: LeaveReason, #[store(13)] then: AfterLeave },
     /// A party was not seen for `absent_after`.
     #[store(4)]
-    Away(#[store(11)] PartyId),
+    Away {
+        #[store(11)] party: PartyId,
+        /// The last event that was handed to the party.
+        #[store(70, level = 3)] seen_seq: Option<Seq>,
+    },
     /// An away party returned.
     #[store(5)]
     Back(#[store(11)] PartyId),
     /// A text of 1 byte to 32 KiB.
     #[store(6)]
-    Message { #[store(14)] text: String, #[store(40, level = 2)] rich: Option<Box<Rich>> },
+    Message {
+        #[store(14)] text: String,
+        #[store(40, level = 2)] rich: Option<Box<Rich>>,
+        #[store(71, level = 3)] meta: Option<Box<MessageMeta>>,
+    },
     #[store(7)]
     Notice(#[store(flatten)] Notice),
     /// Userdata changed.
@@ -161,6 +171,31 @@ pub enum EventKind {
     TagsChanged(#[store(60)] TagChange),
     #[store(69, level = 3)]
     ReplyDeadlineMissed(#[store(60)] ReplyDeadlineMissed),
+    #[store(70, level = 3)]
+    DeliveryTargetAdded(#[store(60)] Box<DeliveryTargetAdded>),
+    #[store(71, level = 3)]
+    DeliveryTargetRemoved(#[store(60)] DeliveryTargetRemoved),
+    #[store(72, level = 3)]
+    DeliveryRecorded(#[store(60)] DeliveryRecorded),
+    #[store(73, level = 3)]
+    DeliveryStatus(#[store(60)] DeliveryStatus),
+    #[store(74, level = 3)]
+    ResendRequested(#[store(60)] ResendRequested),
+    #[store(75, level = 3)]
+    AttachmentPending(#[store(60)] Box<AttachmentPending>),
+    #[store(76, level = 3)]
+    AttachmentFailed(#[store(60)] AttachmentFailed),
+    #[store(77, level = 3)]
+    Reaction(#[store(60)] Reaction),
+    #[store(78, level = 3)]
+    MessageEdited(#[store(60)] MessageEdited),
+    #[store(79, level = 3)]
+    MessageDeleted(#[store(60)] MessageDeleted),
+    /// This closed conversation accepts no more customer messages, because its thread has moved on.
+    #[store(80, level = 3)]
+    Superseded,
+    #[store(81, level = 3)]
+    OptOutChanged(#[store(60)] OptOutChanged),
     /// An event of a newer release. It does not affect the state.
     #[store(0, skip)]
     Unknown(UnknownEvent),
@@ -170,7 +205,17 @@ impl EventKind {
     /// A plain text message.
     #[must_use]
     pub fn message(text: impl Into<String>) -> Self {
-        Self::Message { text: text.into(), rich: None }
+        Self::Message { text: text.into(), rich: None, meta: None }
+    }
+
+    /// The optional facts of a message, a file notice or a pending attachment.
+    #[must_use]
+    pub fn meta(&self) -> Option<&MessageMeta> {
+        match self {
+            Self::Message { meta, .. } | Self::Notice(Notice::File { meta, .. }) => meta.as_deref(),
+            Self::AttachmentPending(pending) => Some(&pending.meta),
+            _ => None,
+        }
     }
 }
 
@@ -208,6 +253,10 @@ pub struct SessionInit {
     #[store(60, level = 3)]
     #[peer(60)]
     pub reopened: Option<Box<Reopened>>,
+    /// Set if the customer writes on a messaging channel.
+    #[store(70, level = 3)]
+    #[peer(70)]
+    pub channel: Option<Box<ChannelOrigin>>,
 }
 
 /// A participant, from joining until leaving.
@@ -277,6 +326,8 @@ pub enum Notice {
         #[store(16)] #[peer(3)] name: String,
         #[store(19)] #[peer(5)] bytes: u64,
         #[store(20)] #[peer(6)] mime: String,
+        /// Only the session sets it.
+        #[store(71, level = 3)] #[peer(skip)] meta: Option<Box<MessageMeta>>,
     },
     /// The sender's new nickname.
     #[row(4)]

@@ -44,7 +44,7 @@ pub struct Demand {
     pub allowance: u32,
 }
 
-not_redacted!(Pull);
+not_redacted!(Pull, PullReservation);
 
 impl Act {
     /// Whether the session may reply to this act with a [`Demand`].

@@ -2,6 +2,7 @@
 //! `Act::texts_mut` lists the texts once, for both normalization and masking.
 
 pub(super) mod mask;
+mod messaging;
 mod normalize;
 mod page;
 pub(super) mod validate;
@@ -9,7 +10,7 @@ pub(super) mod validate;
 use std::collections::BTreeMap;
 
 use crate::session::content::Rich;
-use crate::session::event::{Consult, Notice, Park};
+use crate::session::event::{Consult, Notice, Park, SessionInit};
 use crate::session::input::{Act, BotAct};
 
 /// A part of an act that contains text. Every variant is masked; the variant decides how it is normalized.
@@ -68,15 +69,14 @@ impl Act {
     fn texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
         match self {
             Self::Create { birth, customer, text } => {
-                visit(TextField::SessionInit, Text::Attributes(&mut birth.contact));
-                visit(TextField::SessionInit, Text::Userdata(&mut birth.data));
+                birth.texts_mut(&mut visit);
                 customer.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
                 text.iter_mut().for_each(|text| visit(TextField::Message, Text::Lines(text)));
             }
             Self::Join { nick, role: _, agent: _, audience: _, holder: _ } => {
                 visit(TextField::Party, Text::Line(nick))
             }
-            Self::Send { text, rich, audience: _ } => {
+            Self::Send { text, rich, audience: _, reply_to: _ } => {
                 visit(TextField::Message, Text::Lines(text));
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }
@@ -108,7 +108,16 @@ impl Act {
             | Self::Park(Park { note, workbin: _, due: _, on_due: _ }) => {
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
-            Self::Leave { then: _ }
+            Self::ReceiveChannelEvent(event) => event.texts_mut(&mut visit),
+            Self::StartOnChannel(start) => start.texts_mut(&mut visit),
+            Self::AttachmentStored(stored) => visit(TextField::Notice, Text::Line(&mut stored.name)),
+            Self::AddDeliveryTarget(_)
+            | Self::RemoveDeliveryTarget(_)
+            | Self::RecordDelivery(_)
+            | Self::Resend { seq: _ }
+            | Self::AttachmentFailed(_)
+            | Self::Retract { seq: _ }
+            | Self::Leave { then: _ }
             | Self::Remove { party: _ }
             | Self::Close
             | Self::Accept { reservation: _ }
@@ -123,6 +132,13 @@ impl Act {
     }
 }
 
+impl SessionInit {
+    fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
+        visit(TextField::SessionInit, Text::Attributes(&mut self.contact));
+        visit(TextField::SessionInit, Text::Userdata(&mut self.data));
+    }
+}
+
 impl Notice {
     fn texts_mut(&mut self, mut visit: impl FnMut(Text<'_>)) {
         match self {
@@ -132,7 +148,7 @@ impl Notice {
                 visit(Text::Data(data));
             }
             // The file's id is not text that a person wrote.
-            Self::File { name, mime, file: _, bytes: _ } => {
+            Self::File { name, mime, file: _, bytes: _, meta: _ } => {
                 visit(Text::Line(name));
                 visit(Text::Verbatim(mime));
             }

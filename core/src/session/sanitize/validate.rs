@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::limits;
 use crate::session::Refusal;
 use crate::session::content::Rich;
-use crate::session::event::{Actor, Consult, Notice, Park, TAGS_MAX, TagChange};
+use crate::session::event::{Actor, Consult, Notice, Park, SessionInit, TAGS_MAX, TagChange};
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::outbound::BOT_ACTS;
 use crate::session::sanitize::is_shared;
@@ -54,7 +54,7 @@ pub(crate) fn bounded(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Refus
 }
 
 /// Size limits, each multiplied by `slack`.
-struct Sizes {
+pub(super) struct Sizes {
     slack: usize,
 }
 
@@ -64,13 +64,7 @@ impl Sizes {
             Act::Create { birth, customer, text } => {
                 customer.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
                 text.iter().try_for_each(|text| self.text("text", text))?;
-                self.at_most("contact", birth.contact.len(), limits::CONTACT_KEYS)?;
-                birth
-                    .contact
-                    .keys()
-                    .try_for_each(|key| self.name("contact key", key, limits::DATA_KEY_BYTES))?;
-                self.at_most("contact", measure(birth.contact.iter()).1, limits::CONTACT_BYTES)?;
-                self.data(&birth.data)
+                self.birth(birth)
             }
             Act::Join { nick, .. } => self.name("nick", nick, limits::NICK_CHARS),
             Act::Send { text, rich, .. } => {
@@ -103,7 +97,16 @@ impl Sizes {
                 note.iter().try_for_each(|note| self.text("note", note))
             }
             Act::Tags(change) => self.tags(change),
-            Act::Leave { .. }
+            Act::AddDeliveryTarget(target) => self.delivery_target(target),
+            Act::ReceiveChannelEvent(event) => self.channel_event(event),
+            Act::StartOnChannel(start) => self.start_on_channel(start),
+            Act::AttachmentStored(stored) => self.name("name", &stored.name, limits::NAME_CHARS),
+            Act::RemoveDeliveryTarget(_)
+            | Act::RecordDelivery(_)
+            | Act::Resend { .. }
+            | Act::AttachmentFailed(_)
+            | Act::Retract { .. }
+            | Act::Leave { .. }
             | Act::Remove { .. }
             | Act::Close
             | Act::Accept { .. }
@@ -114,6 +117,13 @@ impl Sizes {
             | Act::Pull(_)
             | Act::RemoveFile { .. } => Ok(()),
         }
+    }
+
+    pub(super) fn birth(&self, birth: &SessionInit) -> Result<(), Refusal> {
+        self.at_most("contact", birth.contact.len(), limits::CONTACT_KEYS)?;
+        birth.contact.keys().try_for_each(|key| self.name("contact key", key, limits::DATA_KEY_BYTES))?;
+        self.at_most("contact", measure(birth.contact.iter()).1, limits::CONTACT_BYTES)?;
+        self.data(&birth.data)
     }
 
     fn notice(&self, notice: &Notice) -> Result<(), Refusal> {
@@ -143,21 +153,21 @@ impl Sizes {
         change.add.iter().chain(&change.remove).try_for_each(|tag| self.name("tag", tag, limits::NAME_CHARS))
     }
 
-    fn rich(&self, rich: &Rich) -> Result<(), Refusal> {
+    pub(super) fn rich(&self, rich: &Rich) -> Result<(), Refusal> {
         let mut bytes = 0;
         rich.clone().texts(|text| bytes += text.len());
         self.at_most(if rich.answer().is_some() { "answer" } else { "content" }, bytes, limits::CONTENT_BYTES)
     }
 
-    fn text(&self, field: &'static str, text: &str) -> Result<(), Refusal> {
+    pub(super) fn text(&self, field: &'static str, text: &str) -> Result<(), Refusal> {
         self.at_most(field, text.len(), limits::TEXT_BYTES)
     }
 
-    fn name(&self, field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
+    pub(super) fn name(&self, field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
         self.at_most(field, name.chars().take(chars * self.slack + 1).count(), chars)
     }
 
-    fn at_most(&self, field: &'static str, actual: usize, limit: usize) -> Result<(), Refusal> {
+    pub(super) fn at_most(&self, field: &'static str, actual: usize, limit: usize) -> Result<(), Refusal> {
         size(field, actual.div_ceil(self.slack), limit)
     }
 }

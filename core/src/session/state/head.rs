@@ -86,6 +86,10 @@ pub struct Head {
     /// The number of missed reply deadlines.
     #[store(66, default)]
     pub missed_deadlines: u32,
+    /// The configured channel; `None` for a web chat.
+    #[store(70)]
+    #[show]
+    pub channel: Option<String>,
 }
 
 impl Session {
@@ -121,6 +125,7 @@ impl Session {
             parking: self.park.current.clone(),
             tags: self.tags.names.clone(),
             missed_deadlines: self.deadlines.missed,
+            channel: self.channel().map(|channel| channel.name.clone()),
         }
     }
 }

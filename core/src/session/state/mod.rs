@@ -4,6 +4,7 @@
 pub(crate) mod center;
 mod flow;
 mod head;
+pub(crate) mod messaging;
 mod routing;
 
 pub(crate) use flow::{BotState, CustomStep, FlowState};
@@ -113,6 +114,9 @@ pub struct Session {
     #[store(65, default)]
     #[show]
     pub(crate) deadlines: center::deadlines::DeadlineState,
+    #[store(70, default)]
+    #[show]
+    pub(crate) messaging: messaging::MessagingState,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -224,6 +228,7 @@ impl Session {
             park: center::park::ParkState::default(),
             tags: center::tags::TagState::default(),
             deadlines: center::deadlines::DeadlineState::default(),
+            messaging: messaging::MessagingState::default(),
         }
     }
 

@@ -69,7 +69,12 @@ fn served() -> Play {
 }
 
 fn asks(play: &mut Play, who: &str, rich: Rich) {
-    let act = Act::Send { text: "in words".into(), rich: Some(Box::new(rich)), audience: Audience::All };
+    let act = Act::Send {
+        text: "in words".into(),
+        rich: Some(Box::new(rich)),
+        audience: Audience::All,
+        reply_to: None,
+    };
     play.ask(play.by(who), act);
 }
 

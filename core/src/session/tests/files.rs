@@ -9,7 +9,10 @@ use crate::types::file::FileId;
 use crate::types::{Audience, MessageId, Seq};
 
 fn share(file: String, bytes: u64, mime: &str, audience: Audience) -> Act {
-    Act::Notice { notice: Notice::File { file, name: "photo".into(), bytes, mime: mime.into() }, audience }
+    Act::Notice {
+        notice: Notice::File { file, name: "photo".into(), bytes, mime: mime.into(), meta: None },
+        audience,
+    }
 }
 
 fn photo(key: u128, bytes: u64) -> Act {

@@ -35,7 +35,7 @@ fn acts() -> Vec<(&'static str, Act)> {
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };
     let custom = Notice::Custom { name: said(CARD), data: said(IBAN) };
-    let file = Notice::File { file: "f1".into(), name: said(CARD), bytes: 9, mime: said(IBAN) };
+    let file = Notice::File { file: "f1".into(), name: said(CARD), bytes: 9, mime: said(IBAN), meta: None };
     vec![
         ("customer", Act::say(said(CARD), audience)),
         ("eve", Act::say(said(IBAN), Audience::Staff)),
@@ -126,10 +126,15 @@ fn sizes_are_checked_before_masking() {
         create(birth(), Some(long())),
         Act::Join { role: Role::Bot, nick: long(), agent: None, audience, holder: None },
         Act::say(long(), audience),
-        Act::Send { text: "a".into(), rich: Some(Box::new(Rich::Attributes(values()))), audience },
+        Act::Send {
+            text: "a".into(),
+            rich: Some(Box::new(Rich::Attributes(values()))),
+            audience,
+            reply_to: None,
+        },
         notice(Notice::Url(format!("https://a/{}", long()))),
         notice(Notice::Custom { name: "a".into(), data: long() }),
-        notice(Notice::File { file: "f".into(), name: long(), bytes: 1, mime: "a/b".into() }),
+        notice(Notice::File { file: "f".into(), name: long(), bytes: 1, mime: "a/b".into(), meta: None }),
         notice(Notice::Nick(long())),
         Act::Typing { on: true, preview: Some(long()) },
         Act::Data { set: values(), remove: Vec::new() },

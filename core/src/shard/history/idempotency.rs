@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use crate::session::content::Rich;
 use crate::session::event::{Actor, Consult, Event, EventKind, Notice, OfferEnd, SessionInit, TagChange};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -99,13 +100,10 @@ fn same_content(act: &Act, event: &Event) -> bool {
                 && *agent == stored.agent
                 && (masked || agent.is_some() || same_line(nick, &stored.nick))
         }
-        Act::Send { text, rich, audience } => {
-            let Kind::Message { text: stored, rich: stored_rich } = kind else { return false };
-            // Only the text was stored if some node could not read structured content yet.
-            masked
-                || same_text(text, stored)
-                    && (rich == stored_rich || stored_rich.is_none())
-                    && (*audience == event.audience || event.audience != Audience::All)
+        Act::Send { text, rich, audience, reply_to } => {
+            same_message(text, rich.as_deref(), event)
+                && kind.meta().and_then(|meta| meta.reply_to) == *reply_to
+                && (masked || *audience == event.audience || event.audience != Audience::All)
         }
         Act::Notice { notice, .. } => {
             let Kind::Notice(stored) = kind else { return false };
@@ -150,6 +148,35 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Pull(_) => matches!(kind, Kind::Assigned { .. }) || starts_handover(kind),
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
         Act::Tags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
+        // An added device may first replace an older one.
+        Act::AddDeliveryTarget(_) => {
+            matches!(kind, Kind::DeliveryTargetAdded(_) | Kind::DeliveryTargetRemoved(_))
+        }
+        Act::RemoveDeliveryTarget(_) => matches!(kind, Kind::DeliveryTargetRemoved(_)),
+        Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
+        Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
+        Act::StartOnChannel(start) => same_message(&start.text, start.rich.as_deref(), event),
+        // The node derives these ids itself, and a provider may change the content of a redelivery.
+        Act::ReceiveChannelEvent(_)
+        | Act::RecordDelivery(_)
+        | Act::AttachmentStored(_)
+        | Act::AttachmentFailed(_) => true,
+    }
+}
+
+fn same_message(text: &str, rich: Option<&Rich>, event: &Event) -> bool {
+    let EventKind::Message { text: stored, rich: stored_rich, .. } = &event.what else { return false };
+    match (rich, stored_rich.as_deref()) {
+        _ if event.masked > 0 => true,
+        // The session wrote the text, and replaced empty values by their defaults.
+        (Some(Rich::Template(asked)), Some(Rich::Template(stored))) => {
+            let same = |(a, b): (&String, &String)| {
+                a.trim().is_empty() || a.split_whitespace().eq(b.split_whitespace())
+            };
+            asked.key == stored.key && asked.values.iter().zip(&stored.values).all(same)
+        }
+        // Only the text was stored if some node could not read structured content yet.
+        (rich, stored_rich) => same_text(text, stored) && (rich == stored_rich || stored_rich.is_none()),
     }
 }
 

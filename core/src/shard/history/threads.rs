@@ -158,6 +158,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             creator: by.clone(),
             data: BTreeMap::new(),
             reopened: Some(Box::new(reopened)),
+            channel: None,
         };
         let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None };
         let ask = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };

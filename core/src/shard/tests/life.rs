@@ -272,6 +272,7 @@ pub fn birth() -> Act {
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
         reopened: None,
+        channel: None,
     };
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
 }

@@ -65,7 +65,7 @@ fn who_reads_page_by_page_is_not_away() {
         page(&node, id, from).await;
         let events = node.all(id).await.unwrap();
         let gone =
-            events.iter().find(|event| matches!(event.what, EventKind::Away(_) | EventKind::Left { .. }));
+            events.iter().find(|event| matches!(event.what, EventKind::Away { .. } | EventKind::Left { .. }));
         assert!(gone.is_none(), "{gone:?}");
     });
 }

@@ -113,7 +113,7 @@ impl Row<Peer> for Target {
 
 /// Uses the field numbers of an act. The variant follows from the keys that are present.
 impl Row<Peer> for BotAct {
-    const KEYS: Keys = Keys::of(&[10, 20, 28, 29, 30, 65]);
+    const KEYS: Keys = Keys::of(&[10, 20, 28, 29, 30, 31, 65]);
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {

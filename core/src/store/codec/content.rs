@@ -3,23 +3,25 @@
 use std::collections::BTreeMap;
 
 use crate::codec::{DecodeError, Decoded, Field, Fields, Writer};
-use crate::session::content::{Answer, Content, Kind, Rich};
+use crate::session::content::{Answer, Content, Kind, Rich, Template};
 
-/// One key each for content, an answer and attributes.
+/// One key each for content, an answer, attributes and a template.
 impl<F> Field<F> for Rich
 where
     Content: Field<F>,
     Kind: Field<F>,
     Answer: Field<F>,
+    Template: Field<F>,
     BTreeMap<String, String>: Field<F>,
 {
-    const WIDTH: u64 = 3;
+    const WIDTH: u64 = 4;
 
     fn put(&self, row: &mut Writer<'_, F>, key: u64) {
         match self {
             Self::Content(content) => row.put(key, content),
             Self::Answer(answer) => row.put(key + 1, answer),
             Self::Attributes(attributes) => row.put(key + 2, attributes),
+            Self::Template(template) => row.put(key + 3, template),
         }
     }
 
@@ -38,6 +40,9 @@ where
         if row.has(key + 1) {
             return row.get(key + 1).map(Self::Answer).map(Some);
         }
+        if row.has(key + 3) {
+            return row.get(key + 3).map(Self::Template).map(Some);
+        }
         let attributes: BTreeMap<String, String> = row.get(key + 2)?;
         Ok((!attributes.is_empty()).then_some(Self::Attributes(attributes)))
     }
@@ -47,6 +52,7 @@ where
             Self::Content(content) => Field::<F>::level(content),
             Self::Answer(answer) => Field::<F>::level(answer),
             Self::Attributes(_) => 0,
+            Self::Template(_) => 3,
         }
     }
 }

@@ -106,6 +106,7 @@ pub fn birth(service: &str) -> Act {
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
         reopened: None,
+        channel: None,
     };
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
 }

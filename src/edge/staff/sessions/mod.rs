@@ -69,6 +69,7 @@ async fn create(
         creator: caller.who.by.clone(),
         data,
         reopened: None,
+        channel: None,
     };
     let act = Act::Create { birth: Box::new(init), customer: None, text: None }.normalized();
     let receipt = begin(&shared, &caller.who, session, (id, legacy_id), act).await?;

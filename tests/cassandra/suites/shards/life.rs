@@ -161,6 +161,7 @@ impl Node {
             creator: Actor::Party(PartyId(1)),
             data: BTreeMap::new(),
             reopened: None,
+            channel: None,
         };
         let act = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
         self.ask(customer(), session, "create", act).await

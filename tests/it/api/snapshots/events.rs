@@ -57,7 +57,8 @@ fn enum_values() -> Vec<(String, EventKind)> {
 /// Cases that are stored like a golden event but rendered differently.
 fn special_cases() -> Vec<(String, EventKind)> {
     let file = FileId { key: 1, sha256: [2; 32], scanned: false }.to_string();
-    let uploaded = Notice::File { file, name: "a.png".into(), bytes: 3, mime: "image/png".into() };
+    let uploaded =
+        Notice::File { file, name: "a.png".into(), bytes: 3, mime: "image/png".into(), meta: None };
     let init = SessionInit {
         service: "support".into(),
         unit: "north".into(),
@@ -67,6 +68,7 @@ fn special_cases() -> Vec<(String, EventKind)> {
         creator: Actor::System,
         data: [("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())].into(),
         reopened: None,
+        channel: None,
     };
     vec![
         ("notice-file-uploaded".into(), EventKind::Notice(uploaded)),

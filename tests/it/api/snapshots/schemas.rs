@@ -122,7 +122,7 @@ fn an_undescribed_or_missing_field_is_found() {
 fn every_socket_operation_has_a_schema() {
     let detail = body::parse::<Frame<'_>>(br#"{"op":"-"}"#).expect_err("an unknown operation").detail;
     let flat = detail.split_once("one of: ").expect("a list of operations").1.split(", ");
-    let socket_only = ["end_consult"];
+    let socket_only = ["end_consult", "resend", "retract"];
     let parsed: BTreeSet<&str> = flat.chain(ACTS.iter().map(|act| act.op)).chain(socket_only).collect();
     assert_eq!(Schemas::of(Surface::Staff).tags("StaffClientFrame", "op"), parsed);
     let public = Schemas::of(Surface::Public);

@@ -12,21 +12,21 @@ use crate::session::sanitize::is_shared;
 use crate::session::{
     Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Refusal, Session,
 };
-use crate::types::{Audience, PartyId, Role, Time};
+use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 impl Session {
     pub(in crate::session::decide) fn message(
         &self,
         caller: &Caller<'_>,
-        text: &str,
-        rich: Option<&Rich>,
+        (text, rich, reply_to): (&str, Option<&Rich>, Option<Seq>),
         audience: Audience,
         rules: &DecisionContext<'_>,
     ) -> Result<Decision, Refusal> {
         validate::text("text", text)?;
         let rich = rich.map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
         let audience = self.effective_audience(caller, audience)?;
-        Ok(caller.emit(audience, EventKind::Message { text: text.to_owned(), rich }))
+        Ok(caller
+            .emit(audience, EventKind::Message { text: text.to_owned(), rich, meta: self.quote(reply_to)? }))
     }
 
     /// The structured part of a message. It is dropped if some node cannot read it; the text says the same.
@@ -36,6 +36,9 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Result<Option<Box<Rich>>, Refusal> {
         rich.check()?;
+        if matches!(rich, Rich::Template(_)) {
+            return Err(Refusal::NoChannel);
+        }
         if let (Rich::Answer(answer), Some(question)) = (rich, &self.question) {
             question.check(answer)?;
         }

@@ -128,7 +128,8 @@ impl DecisionBuilder<'_> {
             match act {
                 BotAct::Say(text) => self.push(by.clone(), Audience::All, EventKind::message(text)),
                 BotAct::Show(text, rich) => {
-                    let what = EventKind::Message { text: text.clone(), rich: Some(rich.clone()) };
+                    let what =
+                        EventKind::Message { text: text.clone(), rich: Some(rich.clone()), meta: None };
                     self.push(by.clone(), Audience::All, what);
                 }
                 BotAct::Set(set) => self.keep(set.clone()),

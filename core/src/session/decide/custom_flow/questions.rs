@@ -47,7 +47,7 @@ impl<'a> DecisionBuilder<'a> {
             text.push('\n');
             text.push_str(&ask.choices.join("\n"));
         }
-        self.by_flow(Audience::All, EventKind::Message { text, rich: rich.filter(|_| can_show) });
+        self.by_flow(Audience::All, EventKind::Message { text, rich: rich.filter(|_| can_show), meta: None });
     }
 
     /// Handles a customer message that may answer the open question.

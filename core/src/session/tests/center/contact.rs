@@ -39,6 +39,7 @@ fn link(play: &Play, verified: bool, stamp: u8) -> Identified {
         tags: vec!["vip".into()],
         covers: play.session.pending_identification().unwrap_or(Seq(0)),
         stamp: stamp.into(),
+        blocked: false,
     }
 }
 

@@ -97,7 +97,13 @@ fn a_message_wakes_it_with_a_new_place_in_the_queue() {
 
 #[test]
 fn only_what_needs_an_answer_wakes_it() {
-    let file = Notice::File { file: "x".into(), name: "a.pdf".into(), bytes: 1, mime: "text/plain".into() };
+    let file = Notice::File {
+        file: "x".into(),
+        name: "a.pdf".into(),
+        bytes: 1,
+        mime: "text/plain".into(),
+        meta: None,
+    };
     let custom = Notice::Custom { name: "cart".into(), data: "{}".into() };
     let notices = [
         (file, true),
@@ -316,7 +322,8 @@ fn a_parked_or_woken_customer_may_send_files_that_need_an_agent() {
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
     for key in [1, 2] {
         let file = FileId { key, sha256: [1; 32], scanned: true }.to_string();
-        let notice = Notice::File { file, name: "photo".into(), bytes: 1, mime: "image/jpeg".into() };
+        let notice =
+            Notice::File { file, name: "photo".into(), bytes: 1, mime: "image/jpeg".into(), meta: None };
         play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
     }
     assert_eq!((play.session.files_sent().count, play.said.as_str()), (2, ""));

@@ -1,5 +1,6 @@
 //! Flows of one's own, as they are written in the file, played against the clock.
 
+mod follow_up;
 mod questions;
 mod texts;
 

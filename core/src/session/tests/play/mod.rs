@@ -96,6 +96,7 @@ pub fn birth() -> SessionInit {
         creator: Actor::System,
         data: BTreeMap::new(),
         reopened: None,
+        channel: None,
     }
 }
 

@@ -33,7 +33,7 @@ fn what(what: &EventKind) -> String {
         EventKind::Created(_) => "created".into(),
         EventKind::Joined(party) => format!("joined {} {:?} {}", party.id.0, party.role, party.nick),
         EventKind::Left { party, reason, .. } => format!("left {} {reason:?}", party.0),
-        EventKind::Away(party) => format!("away {}", party.0),
+        EventKind::Away { party, .. } => format!("away {}", party.0),
         EventKind::Back(party) => format!("back {}", party.0),
         EventKind::Message { text, .. } => format!(": {text}"),
         EventKind::Notice(Notice::Url(url)) => format!("Url({url:?})"),
@@ -73,6 +73,40 @@ fn what(what: &EventKind) -> String {
         EventKind::Unparked(it) => format!("unparked {:?}", it.why),
         EventKind::TagsChanged(it) => format!("tags {:?} +{:?} -{:?}", it.of, it.add, it.remove),
         EventKind::ReplyDeadlineMissed(it) => format!("missed {:?}", it.kind),
+        messaging_event!() => messaging(what),
         EventKind::Unknown(_) => "later".into(),
+    }
+}
+
+fn messaging(what: &EventKind) -> String {
+    let reason = |reason: Option<DeliveryReason>| reason.map(|it| format!(" {it:?}")).unwrap_or_default();
+    match what {
+        EventKind::DeliveryTargetAdded(it) => {
+            format!("target {} added {:?} {}", it.id.0, it.target.kind, it.target.name).trim_end().to_owned()
+        }
+        EventKind::DeliveryTargetRemoved(it) => format!("target {} removed {:?}", it.target.0, it.why),
+        EventKind::DeliveryRecorded(it) => {
+            format!("target {} {:?} {}.{}{}", it.target.0, it.outcome, it.seq, it.part, reason(it.reason))
+        }
+        EventKind::DeliveryStatus(it) => {
+            format!(
+                "status {:?} {}{}{}",
+                it.status,
+                if it.up_to { "up to " } else { "" },
+                it.seq,
+                reason(it.reason)
+            )
+        }
+        EventKind::ResendRequested(it) => format!("resend {}", it.seq),
+        EventKind::AttachmentPending(it) => format!("attachment {}", it.media.name.as_deref().unwrap_or("-")),
+        EventKind::AttachmentFailed(it) => format!("attachment {} failed {:?}", it.attachment, it.why),
+        EventKind::Reaction(it) => format!("reaction {} {}", it.seq, it.emoji.as_deref().unwrap_or("-")),
+        EventKind::MessageEdited(it) => format!("edited {}: {}", it.seq, it.text),
+        EventKind::MessageDeleted(it) => {
+            format!("{} {}", if it.retracted { "retracted" } else { "unsent" }, it.seq)
+        }
+        EventKind::Superseded => "superseded".into(),
+        EventKind::OptOutChanged(it) => if it.opted_out { "opted out" } else { "opted in" }.into(),
+        other => format!("{other:?}"),
     }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::center::Center;
 use crate::session::Head;
-use crate::session::event::{Actor, Event, EventKind, Notice, Party};
+use crate::session::event::{Actor, Event, EventKind, Notice, Party, TargetKind};
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::staffing::Staffing;
@@ -156,7 +156,7 @@ impl PeerRights {
                 if who.by == Actor::System && is_unprivileged(who) { Ok(()) } else { Err(Denied("who")) }
             }
             Act::Create { birth, customer: Some(_), .. }
-                if birth.creator == ask.by && birth.reopened.is_none() =>
+                if birth.creator == ask.by && birth.reopened.is_none() && birth.channel.is_none() =>
             {
                 customer(who)
             }
@@ -178,6 +178,12 @@ impl PeerRights {
             | Act::Data { .. }
             | Act::Leave { .. }
             | Act::Close => customer(who),
+            Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => customer(who),
+            Act::RemoveDeliveryTarget(removal)
+                if matches!(removal.kind, TargetKind::Push | TargetKind::Email) =>
+            {
+                customer(who)
+            }
             Act::Create { .. }
             | Act::Join { .. }
             | Act::Remove { .. }
@@ -194,6 +200,15 @@ impl PeerRights {
             | Act::Pull(_)
             | Act::Park(_)
             | Act::Tags(_)
+            | Act::AddDeliveryTarget(_)
+            | Act::RemoveDeliveryTarget(_)
+            | Act::RecordDelivery(_)
+            | Act::Resend { .. }
+            | Act::ReceiveChannelEvent(_)
+            | Act::AttachmentStored(_)
+            | Act::AttachmentFailed(_)
+            | Act::Retract { .. }
+            | Act::StartOnChannel(_)
             | Act::Answer { .. }
             | Act::Turn { .. } => Err(Denied("act")),
         }

@@ -138,6 +138,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
         reopened: None,
+        channel: None,
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
     insist(node, id, "create", create).await;

@@ -39,7 +39,7 @@ async fn all_are_there(node: &Node, id: SessionId) {
         matches!(
             event.what,
             EventKind::Left { .. }
-                | EventKind::Away(_)
+                | EventKind::Away { .. }
                 | EventKind::Closed { .. }
                 | EventKind::IdleAlert { .. }
         )
@@ -114,8 +114,10 @@ fn what_began_with_a_clock_that_was_ahead_goes_on_at_its_pace() {
         node.serve("ann", id).await;
         accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
         clock.advance(700_000);
-        waits_for(&node, id, |event| matches!(event.what, EventKind::IdleAlert { .. } | EventKind::Away(_)))
-            .await;
+        waits_for(&node, id, |event| {
+            matches!(event.what, EventKind::IdleAlert { .. } | EventKind::Away { .. })
+        })
+        .await;
         let events = node.all(id).await.unwrap();
         assert!(
             events.is_sorted_by_key(|event| event.at) && events.last().unwrap().at > before.plus(700_000)

@@ -27,7 +27,8 @@ fn notice() -> impl Strategy<Value = Notice> {
             file,
             name,
             bytes,
-            mime
+            mime,
+            meta: None
         }),
         text().prop_map(Notice::Nick),
         seq().prop_map(Notice::Read),
@@ -115,7 +116,7 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("send", Act::say("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
         ("notice-url", notice(Notice::Url("https://example.org/a".into()))),
         ("notice-custom", notice(Notice::Custom { name: "cart".into(), data: "{}".into() })),
-        ("notice-file", notice(Notice::File { file, name, bytes: 1_234_567, mime })),
+        ("notice-file", notice(Notice::File { file, name, bytes: 1_234_567, mime, meta: None })),
         ("notice-nick", notice(Notice::Nick("Annie".into()))),
         ("notice-read", notice(Notice::Read(Seq(12)))),
         ("typing", Act::Typing { on: true, preview: Some("he".into()) }),
@@ -171,6 +172,7 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
     let mut asks: Vec<_> = acts()
         .into_iter()
         .chain(contact_center_acts())
+        .chain(crate::store::codec::tests::messaging::acts())
         .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
         .collect();
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];
@@ -184,7 +186,12 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
     let nobody = Act::say("x", Audience::Nobody);
     asks.push(("ask-send-to-nobody".into(), an_ask(nobody)));
     asks.extend(content::samples().into_iter().map(|(name, rich)| {
-        let act = Act::Send { text: "x".into(), rich: Some(Box::new(rich)), audience: Audience::All };
+        let act = Act::Send {
+            text: "x".into(),
+            rich: Some(Box::new(rich)),
+            audience: Audience::All,
+            reply_to: None,
+        };
         (format!("ask-send-{name}"), an_ask(act))
     }));
     let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();

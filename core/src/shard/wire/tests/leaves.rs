@@ -90,6 +90,7 @@ pub(super) fn birth() -> impl Strategy<Value = SessionInit> {
             creator,
             data,
             reopened: None,
+            channel: None,
         },
     )
 }
@@ -183,6 +184,7 @@ pub(super) fn a_birth() -> SessionInit {
         creator: Actor::Integration("crm".into()),
         data: [("topic".to_owned(), "bill".to_owned())].into(),
         reopened: None,
+        channel: None,
     }
 }
 

@@ -89,6 +89,15 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::ReopenExpired,
         Refusal::NoTag,
         Refusal::NeedsCapacity(Box::new(demand)),
+        Refusal::ReplyWindowClosed,
+        Refusal::OptedOut,
+        Refusal::NoChannel,
+        Refusal::NoTemplate,
+        Refusal::NoMessage,
+        Refusal::NotFailed,
+        Refusal::RetractExpired,
+        Refusal::AlreadySent,
+        Refusal::NoIdentifier,
     ]
 }
 

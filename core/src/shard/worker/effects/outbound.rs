@@ -161,7 +161,7 @@ impl TranscriptBuilder {
     fn entry(&mut self, event: &Event) -> Option<TranscriptEntry> {
         let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
         let (text, kind) = match &event.what {
-            EventKind::Message { text, rich } => (text, EntryKind::Message(rich.clone())),
+            EventKind::Message { text, rich, .. } => (text, EntryKind::Message(rich.clone())),
             EventKind::Notice(Notice::Url(url)) => (url, EntryKind::Url),
             EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {
                 (name, EntryKind::File { bytes: *bytes, mime: mime.clone() })
@@ -177,7 +177,7 @@ impl TranscriptBuilder {
             EventKind::Notice(Notice::Custom { .. } | Notice::Read(_))
             | EventKind::Created(_)
             | EventKind::Left { .. }
-            | EventKind::Away(_)
+            | EventKind::Away { .. }
             | EventKind::Back(_)
             | EventKind::Data { .. }
             | EventKind::Step { .. }
@@ -204,6 +204,7 @@ impl TranscriptBuilder {
             | EventKind::Unparked(_)
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
+            | crate::session::event::messaging_event!()
             | EventKind::Unknown(_) => return None,
         };
         let is_visible = match event.audience {

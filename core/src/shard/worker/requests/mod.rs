@@ -246,7 +246,7 @@ impl Worker {
             };
             party.into_iter().for_each(|party| presence.seen(party, now));
         }
-        if let Act::Create { birth, .. } = &mut request.act {
+        if let Some(birth) = request.act.birth_mut() {
             birth.config = self.shared.centers.current().version;
         }
         if let Act::Pull(Pull { reservation: Some(reservation), .. }) = &mut request.act {
@@ -296,11 +296,12 @@ impl Worker {
         let Machine::Session(session, presence) = &mut journal.machine else {
             return Err(RequestError::Closing);
         };
-        let service = match input {
-            Input::Request(ActRequest { act: Act::Create { birth, .. }, .. }) => birth.service.clone(),
-            Input::Request(_) | Input::Agent(_) | Input::Clock => session.service().to_owned(),
+        let birth = match input {
+            Input::Request(request) => request.act.birth(),
+            Input::Agent(_) | Input::Clock => None,
         };
         let begins = session.phase() == Phase::Unborn;
+        let service = birth.filter(|_| begins).map_or(session.service(), |birth| &birth.service).to_owned();
         let Some(place) = self.shared.centers.place(&service, begins, self.wall_clock()) else {
             return Err(Refusal::Malformed { field: "service", wants: "names an unknown service" }.into());
         };

@@ -15,7 +15,7 @@ fn eve() -> AgentId {
 pub(crate) fn identified() -> Identified {
     let previous = Some(Previous { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
     let (contact_id, tags) = (ContactId([5; 16]), vec!["pro".into()]);
-    Identified { contact_id, verified: true, previous, tags, covers: Seq(2), stamp: 77 }
+    Identified { contact_id, verified: true, previous, tags, covers: Seq(2), stamp: 77, blocked: false }
 }
 
 pub(crate) fn reopened() -> Box<Reopened> {
@@ -51,6 +51,7 @@ fn extended() -> Vec<(&'static str, EventKind)> {
         creator: Actor::Party(PartyId(1)),
         data: [].into(),
         reopened: Some(reopened()),
+        channel: None,
     };
     vec![
         ("created-reopened", EventKind::Created(init)),

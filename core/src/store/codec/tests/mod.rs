@@ -5,6 +5,7 @@ mod agent;
 mod codes;
 mod head;
 pub(crate) mod level_3;
+pub(crate) mod messaging;
 mod samples;
 mod session;
 

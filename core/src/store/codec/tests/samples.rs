@@ -39,6 +39,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         creator: Actor::Integration("crm".into()),
         data: map("customer.topic", "billing"),
         reopened: None,
+        channel: None,
     };
     let party = Party {
         id: PartyId(4),
@@ -53,6 +54,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         name: "a.pdf".into(),
         bytes: 1_234_567,
         mime: "application/pdf".into(),
+        meta: None,
     };
     let custom = Notice::Custom { name: "cart".into(), data: "{\"total\":3}".into() };
     let left =
@@ -71,7 +73,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("created", EventKind::Created(birth)),
         ("joined", EventKind::Joined(party)),
         ("left", left),
-        ("away", EventKind::Away(PartyId(1))),
+        ("away", EventKind::Away { party: PartyId(1), seen_seq: None }),
         ("back", EventKind::Back(PartyId(1))),
         ("message", EventKind::message("Zoë: \u{1F469}\u{200D}\u{1F680}\nשלום")),
         ("notice-url", EventKind::Notice(Notice::Url("https://example.org/a".into()))),
@@ -121,7 +123,8 @@ fn invited() -> (&'static str, Event) {
 
 /// Structured messages.
 fn rich() -> Vec<(String, Event)> {
-    let say = |rich| sample(EventKind::Message { text: "in words".into(), rich: Some(Box::new(rich)) });
+    let say =
+        |rich| sample(EventKind::Message { text: "in words".into(), rich: Some(Box::new(rich)), meta: None });
     content::samples().into_iter().map(|(name, rich)| (format!("message-{name}"), say(rich))).collect()
 }
 
@@ -166,8 +169,11 @@ fn full_session() -> Session {
 
 /// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
 fn all_samples() -> Vec<(String, Event)> {
-    let plain =
-        samples().into_iter().chain([invited(), gone(), entered(), masked()]).chain(super::level_3::events());
+    let plain = samples()
+        .into_iter()
+        .chain([invited(), gone(), entered(), masked()])
+        .chain(super::level_3::events())
+        .chain(super::messaging::events());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }
 
@@ -246,7 +252,8 @@ fn session_with_files() -> Session {
     let mut session = full_session();
     for (seq, audience) in [(101, Audience::All), (102, Audience::Only(PartyId(9)))] {
         let (name, mime) = ("a.pdf".into(), "application/pdf".into());
-        let what = EventKind::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime });
+        let what =
+            EventKind::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime, meta: None });
         session.apply(&Event { seq: Seq(seq), audience, ..sample(what) });
     }
     session
@@ -295,8 +302,7 @@ fn checkpoints_match_their_golden_lines() {
 fn debug_output_contains_no_user_text() {
     let states = [full_session(), session_with_files(), session_with_optional_fields()];
     let printed = format!("{:?} {states:?} {:?}", all_samples(), full_session().head());
-    let texts =
-        "Zoë|Sam|Kim|Annie|example.org|sub-1|customer.topic|total|a.pdf|called back|in words|Yes|order";
+    let texts = "Zoë|Sam|Kim|Annie|example.org|sub-1|customer.topic|total|a.pdf|called back|in words|Yes|order|4915|wamid|media-key";
     for text in texts.split('|') {
         assert!(!printed.contains(text), "`{text}` is printed");
     }

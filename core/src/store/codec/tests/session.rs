@@ -78,6 +78,7 @@ fn birth() -> impl Strategy<Value = SessionInit> {
             creator,
             data,
             reopened: None,
+            channel: None,
         },
     )
 }
@@ -99,7 +100,8 @@ fn notice() -> impl Strategy<Value = Notice> {
             file,
             name,
             bytes,
-            mime
+            mime,
+            meta: None
         }),
         text().prop_map(Notice::Nick),
         any::<u64>().prop_map(|seq| Notice::Read(Seq(seq))),
@@ -121,7 +123,7 @@ fn talk() -> impl Strategy<Value = EventKind> {
         birth().prop_map(EventKind::Created),
         party().prop_map(EventKind::Joined),
         (party_id(), left, then).prop_map(|(party, reason, then)| EventKind::Left { party, reason, then }),
-        party_id().prop_map(EventKind::Away),
+        party_id().prop_map(|party| EventKind::Away { party, seen_seq: None }),
         party_id().prop_map(EventKind::Back),
         text().prop_map(EventKind::message),
         notice().prop_map(EventKind::Notice),

@@ -81,6 +81,7 @@ impl Play<'_> {
             tags: tags.clone(),
             covers,
             stamp: *stamp,
+            blocked: false,
         };
         self.ask(Actor::System, Act::Identified(link))
     }

@@ -145,6 +145,7 @@ impl<'a> Play<'a> {
             creator: Actor::System,
             data: data.collect(),
             reopened: None,
+            channel: None,
         };
         let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
         play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;

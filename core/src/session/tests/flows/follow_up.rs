@@ -1,7 +1,6 @@
 //! What a chat leaves to do goes to people, and is never forgotten.
 
-use super::Play;
-use super::flows::with;
+use super::{Play, with};
 use crate::session::{Effect, Phase};
 
 const FLOW: &str = r#"

@@ -1,0 +1,35 @@
+//! Decides the messaging acts, one module per feature.
+
+mod attachments;
+mod delivery;
+mod inbound;
+mod moderation;
+mod notify;
+mod sending;
+mod start;
+
+use crate::session::input::{Act, ActRequest};
+use crate::session::{Decision, DecisionContext, Presence, Refusal, Session};
+use crate::types::Time;
+
+impl Session {
+    /// Decides the acts that check their own sender and phase, because they may come before the first event
+    /// or after the last. `None` for any other act.
+    pub(super) fn decide_in_any_phase(
+        &self,
+        presence: &mut Presence,
+        request: &ActRequest,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Option<Result<Decision, Refusal>> {
+        if let Act::ReceiveChannelEvent(event) = &request.act {
+            Some(self.receive_channel_event(presence, request, event, rules, now))
+        } else if let Act::RecordDelivery(record) = &request.act {
+            Some(self.record_delivery(request, record, rules, now))
+        } else if let Act::StartOnChannel(start) = &request.act {
+            Some(self.start_on_channel(request, start, rules, now))
+        } else {
+            None
+        }
+    }
+}

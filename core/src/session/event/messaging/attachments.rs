@@ -1,0 +1,75 @@
+//! Files that arrive on a channel and must be downloaded from the provider.
+
+use std::collections::BTreeMap;
+
+use super::MessageMeta;
+use crate::codec::{Redacted, Row, not_redacted};
+use crate::types::Seq;
+
+/// A file at the provider. Its location and details never appear in the API or in logs.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct MediaRef {
+    /// The provider's id or URL of the file.
+    #[row(1)]
+    pub location: String,
+    /// Further data that the download needs, such as a decryption key.
+    #[row(2)]
+    pub details: BTreeMap<String, String>,
+    /// The name, type and size as the provider declared them.
+    #[row(3)]
+    pub name: Option<String>,
+    #[row(4)]
+    pub mime: Option<String>,
+    #[row(5)]
+    pub bytes: Option<u64>,
+}
+
+/// A file is still at the provider. A file notice or [`AttachmentFailed`] follows.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct AttachmentPending {
+    #[store(1)]
+    pub media: MediaRef,
+    #[store(2, default)]
+    pub meta: MessageMeta,
+}
+
+/// The file of the event `attachment` was not stored.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct AttachmentFailed {
+    #[row(1)]
+    pub attachment: Seq,
+    #[row(2)]
+    pub why: AttachmentFailure,
+}
+
+/// Why a file was not stored.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum AttachmentFailure {
+    /// The download failed, or the file has expired at the provider.
+    #[row(1)] Unavailable,
+    #[row(2)] TooLarge,
+    /// The service does not accept files of this type.
+    #[row(3)] Type,
+    #[row(4)] Infected,
+    /// The service accepts no files, or no more in this conversation.
+    #[row(5)] NotAllowed,
+}
+
+/// The worker's report that the file of the event `attachment` is in the file store.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct AttachmentStored {
+    #[peer(1)]
+    pub attachment: Seq,
+    /// Its id in the file store.
+    #[peer(2)]
+    pub file: String,
+    #[peer(3)]
+    pub name: String,
+    #[peer(4)]
+    pub bytes: u64,
+    #[peer(5)]
+    pub mime: String,
+}
+
+not_redacted!(AttachmentFailed);

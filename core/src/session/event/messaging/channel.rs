@@ -1,0 +1,71 @@
+//! What a conversation and its messages record about their channel.
+
+use std::collections::BTreeMap;
+
+use super::{DeliveryReason, SendHistory};
+use crate::codec::{Redacted, Row, not_redacted};
+use crate::types::{Seq, Time};
+
+/// The channel of a conversation. `SessionInit::reopened` names its thread and predecessor.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct ChannelOrigin {
+    /// The configured channel.
+    #[row(1)]
+    #[show]
+    pub name: String,
+    /// The customer's address when the conversation began.
+    #[row(2)]
+    pub address: String,
+    /// The conversation's position in its thread, counted from 0.
+    #[row(3, default)]
+    pub position: u32,
+    /// Carried over from the previous conversation.
+    #[row(4, default)]
+    pub history: SendHistory,
+}
+
+/// The optional facts of a message or file notice. Plain web messages have none.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct MessageMeta {
+    /// Set if it came from the channel, and so is never sent to it.
+    #[row(1)]
+    pub provider_id: Option<String>,
+    /// The provider's time.
+    #[row(2)]
+    pub sent_at: Option<Time>,
+    /// The message that it quotes.
+    #[row(3)]
+    pub reply_to: Option<Seq>,
+    /// The business sent it through another application.
+    #[row(4)]
+    pub external: bool,
+    /// The address to reply to, exactly as the provider wrote it.
+    #[row(5)]
+    pub address: Option<String>,
+    /// Facts that the adapter needs for replies, such as the capabilities of an Apple device.
+    #[row(6)]
+    pub facts: BTreeMap<String, String>,
+    /// On a file notice: the `AttachmentPending` event that it completes.
+    #[row(7)]
+    pub attachment: Option<Seq>,
+    /// The rules for sending forbid this automatic message, so the channel records it as skipped.
+    #[row(8)]
+    pub skip: Option<DeliveryReason>,
+}
+
+impl MessageMeta {
+    /// Whether the message came from the channel.
+    #[must_use]
+    pub const fn is_from_channel(&self) -> bool {
+        self.provider_id.is_some() || self.external || self.attachment.is_some()
+    }
+}
+
+/// The customer opted out of messages on the channel, or back in.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct OptOutChanged {
+    #[store(1)]
+    pub opted_out: bool,
+}
+
+not_redacted!(OptOutChanged);

@@ -1,0 +1,118 @@
+//! The texts and size limits of the messaging acts. Addresses, provider ids and media locations are not
+//! texts: masking would corrupt them.
+
+use std::collections::BTreeMap;
+
+use super::validate::Sizes;
+use super::{Text, TextField};
+use crate::limits;
+use crate::session::Refusal;
+use crate::session::content::Rich;
+use crate::session::event::{ChannelEvent, ChannelEventKind, ChannelMessage, DeliveryTarget, StartOnChannel};
+
+/// Bytes of an address, a provider's id or the location of a file.
+const OPAQUE_BYTES_MAX: usize = 4_096;
+/// Bytes of the further data that goes with one of them.
+const DETAILS_BYTES_MAX: usize = 4_096;
+/// Files in one provider message.
+const FILES_MAX: usize = 32;
+const EMOJI_CHARS_MAX: usize = 32;
+
+impl ChannelEvent {
+    pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
+        if let Some(birth) = &mut self.birth {
+            birth.texts_mut(visit);
+        }
+        self.nick.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
+        match &mut self.kind {
+            ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, correlation: _ } => {
+                visit(TextField::Message, Text::Lines(&mut message.text));
+                let names = message.files.iter_mut().filter_map(|file| file.name.as_mut());
+                names.for_each(|name| visit(TextField::Notice, Text::Line(name)));
+            }
+            ChannelEventKind::Choice { text, answer } => {
+                visit(TextField::Message, Text::Lines(text));
+                let values = answer.values.iter_mut().flat_map(|(id, value)| [id, value]);
+                values.chain(&mut answer.picked).for_each(|text| visit(TextField::Other, Text::Lines(text)));
+            }
+            ChannelEventKind::Edit { text, of: _ } => visit(TextField::Message, Text::Lines(text)),
+            ChannelEventKind::Reaction { emoji, of: _ } => {
+                emoji.iter_mut().for_each(|emoji| visit(TextField::Other, Text::Line(emoji)));
+            }
+            ChannelEventKind::Unsend { of: _ }
+            | ChannelEventKind::Receipt(_)
+            | ChannelEventKind::Typing { on: _ }
+            | ChannelEventKind::Consent => {}
+        }
+    }
+}
+
+impl StartOnChannel {
+    pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
+        let Self { birth, nick, text, rich, reservation: _ } = self;
+        birth.texts_mut(visit);
+        visit(TextField::Party, Text::Line(nick));
+        visit(TextField::Message, Text::Lines(text));
+        rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
+    }
+}
+
+impl Sizes {
+    pub(super) fn delivery_target(&self, target: &DeliveryTarget) -> Result<(), Refusal> {
+        target.device.iter().try_for_each(|device| self.name("device", device, limits::NICK_CHARS))?;
+        self.name("name", &target.name, limits::NAME_CHARS)?;
+        self.opaque("address", &target.address, &target.details)
+    }
+
+    pub(super) fn channel_event(&self, event: &ChannelEvent) -> Result<(), Refusal> {
+        event.birth.iter().try_for_each(|birth| self.birth(birth))?;
+        event.nick.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
+        self.at_most("id", event.provider_id.len(), OPAQUE_BYTES_MAX)?;
+        self.opaque("address", &event.address, &event.facts)?;
+        match &event.kind {
+            ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } => {
+                self.channel_message(message)
+            }
+            ChannelEventKind::Choice { text, answer } => {
+                self.text("text", text)?;
+                self.rich(&Rich::Answer(answer.clone()))
+            }
+            ChannelEventKind::Edit { text, .. } => self.text("text", text),
+            ChannelEventKind::Reaction { emoji, .. } => {
+                emoji.iter().try_for_each(|emoji| self.name("emoji", emoji, EMOJI_CHARS_MAX))
+            }
+            ChannelEventKind::Unsend { .. }
+            | ChannelEventKind::Receipt(_)
+            | ChannelEventKind::Typing { .. }
+            | ChannelEventKind::Consent => Ok(()),
+        }
+    }
+
+    pub(super) fn start_on_channel(&self, start: &StartOnChannel) -> Result<(), Refusal> {
+        self.birth(&start.birth)?;
+        self.name("nick", &start.nick, limits::NICK_CHARS)?;
+        self.text("text", &start.text)?;
+        start.rich.iter().try_for_each(|rich| self.rich(rich))
+    }
+
+    fn channel_message(&self, message: &ChannelMessage) -> Result<(), Refusal> {
+        self.text("text", &message.text)?;
+        self.at_most("files", message.files.len(), FILES_MAX)?;
+        message.files.iter().try_for_each(|file| {
+            let mut names = file.name.iter().chain(&file.mime);
+            names.try_for_each(|name| self.name("name", name, limits::NAME_CHARS))?;
+            self.opaque("file", &file.location, &file.details)
+        })
+    }
+
+    fn opaque(
+        &self,
+        field: &'static str,
+        value: &str,
+        details: &BTreeMap<String, String>,
+    ) -> Result<(), Refusal> {
+        self.at_most(field, value.len(), OPAQUE_BYTES_MAX)?;
+        let bytes = details.iter().map(|(key, value)| key.len() + value.len()).sum();
+        self.at_most(field, bytes, DETAILS_BYTES_MAX)
+    }
+}

@@ -1,0 +1,1 @@
+//! Tests of delivery targets and their progress.

@@ -1,0 +1,8 @@
+//! Tests of the messaging features, one module each.
+
+mod attachments;
+mod delivery;
+mod inbound;
+mod moderation;
+mod notify;
+mod sending;

@@ -1,0 +1,62 @@
+//! The request fields that name a template, and the socket operations on one message.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{ActBody, Write};
+use crate::json::errors::Problem;
+use crate::session::content::{Rich, Template};
+use crate::session::input::Act;
+use crate::types::Seq;
+
+/// Parses `template` and `values`. `has_content` is whether the request also has a text or other content.
+pub fn template(
+    key: Option<String>,
+    values: Option<Vec<String>>,
+    has_content: bool,
+) -> Result<Option<Box<Rich>>, Problem> {
+    match key {
+        None if values.is_some() => Err(Problem::malformed("values", "`values` requires `template`.")),
+        None => Ok(None),
+        Some(_) if has_content => Err(Problem::malformed(
+            "template",
+            "A template has its own text, so it cannot be combined with `text`, `content` or `answer`.",
+        )),
+        Some(key) => {
+            let values = values.unwrap_or_default();
+            Ok(Some(Box::new(Rich::Template(Template { key, values, ..Template::default() }))))
+        }
+    }
+}
+
+/// Send a failed message to the channel again.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Resend {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+    /// The `seq` of the message.
+    pub seq: u64,
+}
+
+impl ActBody for Resend {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: None, act: Ok(Act::Resend { seq: Seq(self.seq) }) }
+    }
+}
+
+/// Retract one of your own messages.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Retract {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+    /// The `seq` of the message.
+    pub seq: u64,
+}
+
+impl ActBody for Retract {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: None, act: Ok(Act::Retract { seq: Seq(self.seq) }) }
+    }
+}
