@@ -15,15 +15,19 @@ macro_rules! redacted_debug {
 }
 
 pub mod apple;
+mod json;
 mod lenient;
+mod meta;
 mod model;
 pub mod open;
 pub mod push;
 pub mod render;
 pub mod signature;
 pub mod sms;
+pub mod telegram;
 pub mod twilio;
 pub mod wechat;
 pub mod x;
 
+pub use meta::{messenger, whatsapp};
 pub use model::*;

@@ -4,6 +4,8 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Capabilities {
     pub unit: Unit,
+    /// The unit of titles and descriptions, if it differs.
+    pub label_unit: Option<Unit>,
     /// The longest text message.
     pub text: usize,
     /// The first rule that matches a file's type and size applies.
@@ -30,6 +32,7 @@ impl Capabilities {
     pub const fn text_only(text: usize, unit: Unit) -> Self {
         Self {
             unit,
+            label_unit: None,
             text,
             files: Vec::new(),
             image_urls: None,

@@ -1,5 +1,8 @@
 //! Converts between Holdfast's messages and what a channel can display.
 
+mod cards;
+mod choices;
+mod parts;
 pub mod payload;
 pub mod readable;
 mod split;

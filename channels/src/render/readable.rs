@@ -43,3 +43,9 @@ pub fn order(products: &[OrderLine], note: &str) -> String {
     });
     lines(["Order:", &lines(products), note])
 }
+
+/// The placeholder for content that has no text form.
+#[must_use]
+pub fn unsupported(kind: &str) -> String {
+    format!("Unsupported message ({kind})")
+}

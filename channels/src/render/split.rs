@@ -1,10 +1,120 @@
-//! Splits a message into parts that a channel can carry.
+//! Splits a message into parts that a channel can carry, and replaces what it cannot display.
 
-use crate::{Capabilities, Outgoing, Part, PartBody};
+use super::parts::Parts;
+use super::readable::lines;
+use super::text::{collapse, truncate};
+use super::{cards, choices};
+use crate::{
+    Capabilities, Content, ContentKind, Fallback, Item, Outgoing, OutgoingFile, Part, PartBody, Template,
+};
 
-/// The parts of a message, in order.
+/// The parts of a message, in order; none if it is blank. The result depends only on the arguments, so a
+/// part's index is the same in every attempt.
 #[must_use]
 pub fn split(message: &Outgoing, capabilities: &Capabilities) -> Vec<Part> {
-    let part = |text| Part { seq: message.seq, body: PartBody::Text(text), reply_to: None, fallback: None };
-    super::text::chunks(&message.text, capabilities.text, capabilities.unit).into_iter().map(part).collect()
+    let mut parts = Parts::new(message.seq, capabilities);
+    let text = message.text.as_str();
+    let fallback = match (&message.template, &message.file, &message.content) {
+        (Some(template), _, _) => add_template(&mut parts, text, template),
+        (None, Some(file), _) => add_file(&mut parts, text, file),
+        (None, None, Some(content)) => add_content(&mut parts, text, content),
+        (None, None, None) => {
+            parts.text(text);
+            None
+        }
+    };
+    let mut reply_to = message.reply_to.clone().filter(|_| capabilities.quotes);
+    let part = |body| Part { seq: message.seq, body, reply_to: reply_to.take(), fallback };
+    parts.finish().into_iter().map(part).collect()
+}
+
+fn add_template(parts: &mut Parts<'_>, text: &str, template: &Template) -> Option<Fallback> {
+    if !parts.capabilities.templates {
+        parts.text(text);
+        return Some(Fallback::PlainText);
+    }
+    // WhatsApp rejects line breaks, tabs and long runs of spaces in values.
+    let values = template.values.iter().map(|value| collapse(value)).collect();
+    parts.push(PartBody::Template {
+        template: Template { values, ..template.clone() },
+        text: text.to_owned(),
+    });
+    None
+}
+
+fn add_file(parts: &mut Parts<'_>, text: &str, file: &OutgoingFile) -> Option<Fallback> {
+    let Some(rule) = parts.capabilities.file_rule(&file.mime, file.size) else {
+        parts.text(&with_missing(text, &[&file.name, &file.url]));
+        return Some(Fallback::FileLink);
+    };
+    parts.captioned(text, rule.caption, |caption| PartBody::File { file: file.clone(), caption });
+    None
+}
+
+fn add_content(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<Fallback> {
+    match (content.kind, content.items.first()) {
+        (ContentKind::QuickReplies | ContentKind::List | ContentKind::Time, Some(_)) => {
+            choices::add(parts, choices::introduction(text, content), content, 0)
+        }
+        (ContentKind::Cards, Some(_)) => cards::add(parts, choices::introduction(text, content), content),
+        (ContentKind::Link, Some(item)) => add_link(parts, text, content, item),
+        (ContentKind::Media, Some(item)) => add_media(parts, text, item),
+        (ContentKind::Form, Some(_)) if parts.capabilities.forms => {
+            parts.content(text, parts.capabilities.text, content.clone());
+            None
+        }
+        (ContentKind::Form, Some(_)) | (_, None) => {
+            parts.text(text);
+            Some(Fallback::PlainText)
+        }
+    }
+}
+
+fn add_link(parts: &mut Parts<'_>, text: &str, content: &Content, item: &Item) -> Option<Fallback> {
+    let (Some(limits), Some(_)) = (parts.capabilities.link, &item.url) else {
+        return add_text_link(parts, text, item);
+    };
+    let mut link = item.clone();
+    let mut moved = Vec::new();
+    if !parts.label_fits(&item.title, limits.title) {
+        link.title =
+            truncate(content.button.as_ref().unwrap_or(&item.title), limits.title, parts.label_unit());
+        moved.push(item.title.as_str());
+    }
+    if let Some(description) = item.text.as_deref().filter(|it| !parts.label_fits(it, limits.description)) {
+        link.text = None;
+        moved.push(description);
+    }
+    let text = with_missing(text, &moved);
+    let text = if text.is_empty() && limits.text > 0 { &item.title } else { &text };
+    parts.content(text, limits.text, Content { items: vec![link], ..content.clone() });
+    None
+}
+
+fn add_media(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback> {
+    let (Some(limit), Some(url)) =
+        (parts.capabilities.image_urls, item.url.as_ref().filter(|it| is_image(it)))
+    else {
+        return add_text_link(parts, text, item);
+    };
+    let text = with_missing(text, &[&item.title, item.text.as_deref().unwrap_or_default()]);
+    parts.captioned(&text, limit, |caption| PartBody::Image { url: url.clone(), caption });
+    None
+}
+
+fn add_text_link(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback> {
+    let [description, url] = [&item.text, &item.url].map(|it| it.as_deref().unwrap_or_default());
+    parts.text(&with_missing(text, &[&item.title, description, url]));
+    Some(Fallback::TextLink)
+}
+
+/// Whether a URL names an image in a format that every provider accepts.
+fn is_image(url: &str) -> bool {
+    let path = url.split(['?', '#']).next().unwrap_or(url).to_ascii_lowercase();
+    [".jpg", ".jpeg", ".png"].iter().any(|extension| path.ends_with(extension))
+}
+
+/// The text, followed by those lines that it does not contain yet.
+fn with_missing(text: &str, more: &[&str]) -> String {
+    lines(std::iter::once(text).chain(more.iter().copied().filter(|line| !text.contains(line))))
 }

@@ -1,0 +1,66 @@
+//! Checks the credentials and the subscription of a Facebook page or an Instagram account.
+
+use serde_json::Value;
+
+use super::{Messenger, Network};
+use crate::json::Lenient;
+use crate::meta::{failed_finding, result, secret_finding, secret_proof};
+use crate::{CheckReport, ErrorClass, Finding, Outcome, Reason, Response, Step};
+
+impl Messenger {
+    pub(super) fn check(&self, responses: &[Response]) -> Result<Step, Reason> {
+        let get = |path: &str| Ok(Step::Request(self.get(path)));
+        let Some((me, rest)) = responses.split_first() else {
+            return get(match self.network {
+                Network::Facebook => "me?fields=id,name",
+                Network::Instagram => "me?fields=user_id,username",
+            });
+        };
+        let mut findings = vec![self.identity(&result(me)?)?];
+        match (rest, self.network) {
+            ([], _) => return get(&format!("{}/subscribed_apps", self.account_id)),
+            ([_], Network::Facebook) => {
+                return get(&format!("me?fields=id&{}", secret_proof(&self.app_secrets, &self.token)));
+            }
+            ([apps, secret @ ..], _) => {
+                findings.extend(secret.first().map(secret_finding));
+                findings.push(self.subscription(apps));
+            }
+        }
+        Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() })))
+    }
+
+    fn identity(&self, me: &Value) -> Result<Finding, Reason> {
+        let (key, token) = match self.network {
+            Network::Facebook => ("page_id", "the page's own access token, not a user's"),
+            Network::Instagram => ("account_id", "a token of that account"),
+        };
+        let id = me["user_id"].string().or_else(|| me["id"].string()).unwrap_or_default();
+        let name = me["name"].string().or_else(|| me["username"].string()).unwrap_or_default();
+        if id == self.account_id {
+            return Ok(Finding::passed(format!("The token belongs to {name}.")));
+        }
+        let text = format!("The token belongs to the account {id}, which is not the channel's `{key}`.");
+        Err(Reason::new(ErrorClass::ConfigError, text).fix(format!("Correct `{key}`, or use {token}.")))
+    }
+
+    fn subscription(&self, response: &Response) -> Finding {
+        let apps = match result(response) {
+            Ok(apps) => apps,
+            Err(reason) => return failed_finding(&reason),
+        };
+        let fields: Vec<&str> = apps["data"]
+            .list()
+            .iter()
+            .flat_map(|app| app["subscribed_fields"].list())
+            .map(Value::text)
+            .collect();
+        let missing: Vec<&str> =
+            self.network.fields().iter().copied().filter(|it| !fields.contains(it)).collect();
+        if missing.is_empty() {
+            return Finding::passed("The account is subscribed to all webhook fields.");
+        }
+        let text = format!("The account is not subscribed to: {}.", missing.join(", "));
+        Finding::failed(text, "Run this command again with --register.")
+    }
+}

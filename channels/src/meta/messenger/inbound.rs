@@ -1,0 +1,134 @@
+//! Reads the webhooks of Messenger and Instagram.
+
+use serde_json::Value;
+
+use super::{USER_REF, content};
+use crate::json::Lenient;
+use crate::meta::{correlation, is_served_here, retain};
+use crate::render::{payload, readable};
+use crate::{
+    Address, Echo, Forward, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Receipt,
+    ReceiptStatus, ReceiptTarget, Time,
+};
+
+/// An event's provider id and kind.
+type Occurrence = (String, InboundKind);
+
+/// Only `messaging` is read. `standby` has the conversations that another app controls, and `changes` has
+/// comments and posts.
+pub(super) fn read_entry(entry: &Value) -> Vec<InboundEvent> {
+    let account = entry["id"].string().unwrap_or_default();
+    let ignored = |why| vec![InboundEvent::ignored(&account, why)];
+    match entry["messaging"].list() {
+        [] => ignored(Ignored::Notice),
+        items => items.iter().flat_map(|item| read_item(&account, item).unwrap_or_else(ignored)).collect(),
+    }
+}
+
+/// Removes the events of customers who are served here. Returns whether anything is left.
+pub(super) fn prune(entry: &mut Value, forward: &Forward) -> bool {
+    let account = entry["id"].string().unwrap_or_default();
+    let is_ours =
+        |item: &Value| read_item(&account, item).iter().flatten().any(|it| is_served_here(forward, it));
+    !retain(entry, "messaging", |item| !is_ours(item)) || !entry["standby"].is_null()
+}
+
+fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, Ignored> {
+    let id = |party: &Value| {
+        party["id"].string().or_else(|| Some(format!("{USER_REF}{}", party["user_ref"].string()?)))
+    };
+    let (sender, recipient) = (id(&item["sender"]), id(&item["recipient"]));
+    let from_business = item["message"]["is_echo"] == true || sender.as_deref() == Some(account);
+    let customer = recipient.filter(|recipient| from_business && recipient != account).or(sender);
+
+    let occurrences = occurrences(item, customer.as_deref().unwrap_or_default(), from_business)?;
+    let customer = customer.ok_or(Ignored::Malformed)?;
+    let event = |(provider_id, kind)| InboundEvent {
+        account: account.to_owned(),
+        addresses: vec![Address::user(&customer)],
+        provider_id,
+        sent_at: item["timestamp"].number().map(Time),
+        profile: Profile::default(),
+        kind,
+    };
+    Ok(occurrences.into_iter().map(event).collect())
+}
+
+fn occurrences(item: &Value, customer: &str, from_business: bool) -> Result<Vec<Occurrence>, Ignored> {
+    let time = item["timestamp"].string().unwrap_or_default();
+    let keys = ["message", "message_edit", "postback", "reaction", "delivery", "read"];
+    let key = keys.into_iter().find(|key| item[*key].is_object()).ok_or(Ignored::Notice)?;
+    let body = &item[key];
+    let mid = || body["mid"].string().ok_or(Ignored::Malformed);
+    let occurrence = match key {
+        "message" => message(body, mid()?, from_business),
+        "message_edit" => {
+            // Instagram also reports each new message as edit number 0, without text.
+            let text = body["text"].string().ok_or(Ignored::Notice)?;
+            let id = format!("{}:edit:{}", mid()?, body["num_edit"].string().unwrap_or(time));
+            (id, InboundKind::Edit { target: mid()?, text })
+        }
+        _ if from_business => return Err(Ignored::Notice),
+        "postback" => {
+            let text = body["title"].string().or_else(|| body["payload"].string()).ok_or(Ignored::Notice)?;
+            let answer = payload::decode(body["payload"].text());
+            let id = mid().unwrap_or_else(|_| format!("{customer}:postback:{time}"));
+            (id, InboundKind::Message(InboundMessage { answer, ..InboundMessage::text(text) }))
+        }
+        "reaction" => {
+            let emoji = (body["action"] != "unreact").then(|| emoji(body));
+            let id = format!("{}:{}:{time}", mid()?, if emoji.is_some() { "reaction" } else { "unreaction" });
+            (id, InboundKind::Reaction { target: mid()?, emoji })
+        }
+        "delivery" => return receipts(body, customer, key, &ReceiptStatus::Delivered),
+        _ => return receipts(body, customer, key, &ReceiptStatus::Read),
+    };
+    Ok(vec![occurrence])
+}
+
+fn message(body: &Value, mid: String, from_business: bool) -> Occurrence {
+    if body["is_deleted"] == true {
+        return (format!("{mid}:delete"), InboundKind::Delete { target: mid });
+    }
+    let echo = |message| InboundKind::Echo(Echo { message, correlation: correlation(&body["metadata"]) });
+    match content::read(body) {
+        Ok(message) if from_business => (mid, echo(message)),
+        Ok(message) => (mid, InboundKind::Message(message)),
+        // An echo keeps its id, which is how one of our own messages is recognized.
+        Err(kind) if from_business => (mid, echo(InboundMessage::text(readable::unsupported(&kind)))),
+        Err(kind) => (format!("{mid}:unsupported"), InboundKind::Unsupported { kind }),
+    }
+}
+
+fn emoji(reaction: &Value) -> String {
+    let named = match reaction["reaction"].text() {
+        "smile" => "😆",
+        "angry" => "😠",
+        "sad" => "😢",
+        "wow" => "😮",
+        "love" => "❤️",
+        "like" => "👍",
+        "dislike" => "👎",
+        _ => "❔",
+    };
+    reaction["emoji"].string().unwrap_or_else(|| named.to_owned())
+}
+
+/// Messenger names delivered messages or gives a watermark. Instagram names the message that was read.
+fn receipts(
+    body: &Value,
+    customer: &str,
+    name: &str,
+    status: &ReceiptStatus,
+) -> Result<Vec<Occurrence>, Ignored> {
+    let receipt =
+        |target| InboundKind::Receipt(Receipt { target, status: status.clone(), correlation: None });
+    let mids = body["mids"].list().iter().chain([&body["mid"]]).filter_map(Value::string);
+    let named: Vec<Occurrence> =
+        mids.map(|mid| (format!("{mid}:{name}"), receipt(ReceiptTarget::Message(mid)))).collect();
+    if !named.is_empty() {
+        return Ok(named);
+    }
+    let watermark = body["watermark"].number().ok_or(Ignored::Malformed)?;
+    Ok(vec![(format!("{customer}:{name}:{watermark}"), receipt(ReceiptTarget::Watermark(Time(watermark))))])
+}

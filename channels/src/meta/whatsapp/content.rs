@@ -1,0 +1,133 @@
+//! Reads the content of a WhatsApp message.
+
+use serde_json::Value;
+
+use crate::json::{self, Lenient, media_type};
+use crate::render::payload;
+use crate::render::readable::{self, OrderLine, lines};
+use crate::{InboundMessage, MediaKind, MediaRef};
+
+/// The message; `None` if its kind is unknown or its content is missing.
+pub(super) fn read(item: &Value) -> Option<InboundMessage> {
+    let name = item["type"].text();
+    let body = item.get(name)?;
+    let message = match name {
+        "text" => InboundMessage::text(body["body"].string()?),
+        "image" => media(body, MediaKind::Image)?,
+        "video" => media(body, MediaKind::Video)?,
+        "audio" if body["voice"] == true => media(body, MediaKind::Voice)?,
+        "audio" => media(body, MediaKind::Audio)?,
+        "voice" => media(body, MediaKind::Voice)?,
+        "sticker" => media(body, MediaKind::Sticker)?,
+        "document" => media(body, MediaKind::File)?,
+        "location" => {
+            let details = ["name", "address", "url"].map(|key| body[key].text());
+            let text =
+                readable::location(body["latitude"].decimal()?, body["longitude"].decimal()?, &details);
+            InboundMessage::text(text)
+        }
+        "contacts" => InboundMessage::text(body.list().iter().map(contact).collect::<Vec<_>>().join("\n\n")),
+        "order" => InboundMessage::text(order(body)),
+        "button" => choice(&body["payload"], &body["text"])?,
+        "interactive" => interactive(body)?,
+        _ => return None,
+    };
+    let product = item["context"]["referred_product"]["product_retailer_id"].string();
+    let text = match product {
+        Some(product) => lines([message.text, format!("Product: {product}")]),
+        None => message.text,
+    };
+    let message = InboundMessage { text, reply_to: item["context"]["id"].string(), ..message };
+    (!message.text.is_empty() || !message.files.is_empty()).then_some(message)
+}
+
+/// The most specific name of a message's kind.
+pub(super) fn kind_name(item: &Value) -> String {
+    let name = item["type"].text();
+    let specific = item[name]["type"].string().or_else(|| item["type"].string());
+    specific.filter(|name| name != "unsupported").unwrap_or_else(|| "unknown".to_owned())
+}
+
+fn media(body: &Value, kind: MediaKind) -> Option<InboundMessage> {
+    // Newer payloads also have a URL, but it expires in minutes, whereas the id lasts for days.
+    let file = MediaRef {
+        locator: body["id"].string()?,
+        kind,
+        name: body["filename"].string(),
+        mime: media_type(&body["mime_type"]),
+        size: body["file_size"].number(),
+    };
+    Some(InboundMessage { files: vec![file], ..InboundMessage::text(body["caption"].text()) })
+}
+
+fn choice(id: &Value, title: &Value) -> Option<InboundMessage> {
+    let text = title.string().or_else(|| id.string())?;
+    Some(InboundMessage { answer: payload::decode(id.text()), ..InboundMessage::text(text) })
+}
+
+fn interactive(body: &Value) -> Option<InboundMessage> {
+    let name = body["type"].text();
+    let reply = &body[name];
+    match name {
+        "button_reply" | "list_reply" => choice(&reply["id"], &reply["title"]),
+        "nfm_reply" => Some(InboundMessage::text(form(reply))),
+        _ => None,
+    }
+}
+
+/// The response to a WhatsApp Flow or an address request, one field a line.
+fn form(reply: &Value) -> String {
+    let response = match &reply["response_json"] {
+        Value::String(text) => json::parse(text.as_bytes()),
+        other => other.clone(),
+    };
+    let fields = response.as_object().into_iter().flatten().filter(|(name, _)| *name != "flow_token");
+    let text = lines(fields.map(|(name, value)| format!("{name}: {}", field(value))));
+    if text.is_empty() { reply["body"].text().trim().to_owned() } else { text }
+}
+
+fn field(value: &Value) -> String {
+    match value {
+        Value::String(text) => text.clone(),
+        Value::Array(values) => values.iter().map(field).collect::<Vec<_>>().join(", "),
+        // An uploaded file; its other fields are download details.
+        Value::Object(file) if file.contains_key("file_name") => field(&value["file_name"]),
+        Value::Object(fields) => fields
+            .iter()
+            .map(|(name, value)| format!("{name}: {}", field(value)))
+            .collect::<Vec<_>>()
+            .join(", "),
+        other => other.to_string(),
+    }
+}
+
+fn contact(card: &Value) -> String {
+    let joined = |object: &Value, keys: &[&str], separator: &str| {
+        keys.iter().filter_map(|key| object[*key].string()).collect::<Vec<_>>().join(separator)
+    };
+    let from_vcard =
+        || card["vcard"].text().lines().find_map(|line| line.strip_prefix("FN:")).map(str::to_owned);
+    let name = card["name"]["formatted_name"].string().or_else(from_vcard);
+    let name = name.unwrap_or_else(|| joined(&card["name"], &["first_name", "last_name"], " "));
+
+    let mut details = vec![joined(&card["org"], &["title", "department", "company"], ", ")];
+    for (list, key) in [("phones", "phone"), ("emails", "email"), ("urls", "url")] {
+        details.extend(card[list].list().iter().filter_map(|entry| entry[key].string()));
+    }
+    let address = |entry| joined(entry, &["street", "city", "state", "zip", "country"], ", ");
+    details.extend(card["addresses"].list().iter().map(address));
+    details.extend(card["birthday"].string().map(|date| format!("Birthday: {date}")));
+    readable::contact(&name, &details)
+}
+
+fn order(body: &Value) -> String {
+    let line = |item: &Value| OrderLine {
+        product: item["product_retailer_id"].string().unwrap_or_default(),
+        quantity: item["quantity"].string().unwrap_or_else(|| "1".to_owned()),
+        price: item["item_price"]
+            .string()
+            .map(|it| format!("{it} {}", item["currency"].text()))
+            .unwrap_or_default(),
+    };
+    readable::order(&body["product_items"].list().iter().map(line).collect::<Vec<_>>(), body["text"].text())
+}

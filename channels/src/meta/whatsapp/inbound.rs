@@ -1,0 +1,272 @@
+//! Reads WhatsApp's webhooks: who an event is about, and what kind it is.
+
+use serde_json::Value;
+
+use super::content;
+use crate::json::Lenient;
+use crate::meta::{correlation, errors, is_served_here, retain};
+use crate::render::readable;
+use crate::{
+    Address, Echo, ErrorClass, Forward, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Reason,
+    Receipt, ReceiptStatus, ReceiptTarget, Scheme, Time,
+};
+
+/// The webhook fields that concern conversations.
+pub(super) const FIELDS: [&str; 4] = ["messages", "user_id_update", "user_preferences", "smb_message_echoes"];
+
+type Reader = fn(&Change<'_>, &Value) -> Result<InboundEvent, Ignored>;
+
+/// The arrays of events in a change, each with its reader.
+const ARRAYS: [(&str, Reader); 5] = [
+    ("messages", message),
+    ("message_echoes", echo),
+    ("statuses", status),
+    ("user_preferences", preference),
+    ("user_id_update", id_update),
+];
+
+/// What the events of one change share.
+struct Change<'a> {
+    account: String,
+    contacts: &'a [Value],
+}
+
+pub(super) fn read_entry(entry: &Value) -> Vec<InboundEvent> {
+    entry["changes"].list().iter().flat_map(read_change).collect()
+}
+
+fn read_change(change: &Value) -> Vec<InboundEvent> {
+    let value = &change["value"];
+    let shared = Change::of(value);
+    let ignored = |why| InboundEvent::ignored(&shared.account, why);
+    let mut events = Vec::new();
+    if FIELDS.contains(&change["field"].as_str().unwrap_or("messages")) {
+        for (key, read) in ARRAYS {
+            events.extend(value[key].list().iter().map(|item| read(&shared, item).unwrap_or_else(ignored)));
+        }
+    }
+    if events.is_empty() {
+        events.push(ignored(Ignored::Notice));
+    }
+    events
+}
+
+/// Removes the events and contacts of customers who are served here. Returns whether anything is left.
+pub(super) fn prune(entry: &mut Value, forward: &Forward) -> bool {
+    !retain(entry, "changes", |change| {
+        let is_read = FIELDS.contains(&change["field"].as_str().unwrap_or("messages"));
+        change.get_mut("value").filter(|_| is_read).is_none_or(|value| prune_value(value, forward))
+    })
+}
+
+fn prune_value(value: &mut Value, forward: &Forward) -> bool {
+    let original = value.clone();
+    let shared = Change::of(&original);
+    let mut emptied = false;
+    for (key, read) in ARRAYS {
+        emptied |=
+            retain(value, key, |item| !read(&shared, item).is_ok_and(|it| is_served_here(forward, &it)));
+    }
+    retain(value, "contacts", |contact| {
+        !contact_ids(contact).iter().any(|id| forward.served_here.contains(id))
+    });
+    !emptied || ARRAYS.iter().any(|(key, _)| !value[*key].list().is_empty())
+}
+
+/// Addresses in order of precedence. The business-scoped id is the one that WhatsApp never omits.
+fn addresses(user: &Value, phone: &Value, parent: &Value) -> Vec<Address> {
+    // Some payloads put a business-scoped id, such as `US.123`, where the phone number would be.
+    let phone_scheme = if phone.text().get(2..3) == Some(".") { Scheme::User } else { Scheme::Phone };
+    let ids = [(Scheme::User, user), (phone_scheme, phone), (Scheme::Parent, parent)];
+    merged(ids.into_iter().filter_map(|(scheme, id)| Some(Address { scheme, value: id.string()? })))
+}
+
+/// Sorts by precedence and removes duplicates. Within a scheme, the earlier address stays first.
+fn merged(addresses: impl IntoIterator<Item = Address>) -> Vec<Address> {
+    let mut unique = Vec::new();
+    for address in addresses {
+        if !unique.contains(&address) {
+            unique.push(address);
+        }
+    }
+    unique
+        .sort_by_key(|address| [Scheme::User, Scheme::Phone, Scheme::Parent].map(|it| it != address.scheme));
+    unique
+}
+
+fn contact_ids(contact: &Value) -> Vec<Address> {
+    addresses(&contact["user_id"], &contact["wa_id"], &contact["parent_user_id"])
+}
+
+impl<'a> Change<'a> {
+    fn of(value: &'a Value) -> Self {
+        let account = value["metadata"]["phone_number_id"].string().unwrap_or_default();
+        Self { account, contacts: value["contacts"].list() }
+    }
+
+    /// An event about the customer with these ids, completed from the matching contact. An item without ids
+    /// belongs to the only contact.
+    fn event(
+        &self,
+        item: &Value,
+        ids: Vec<Address>,
+        id: String,
+        kind: InboundKind,
+    ) -> Result<InboundEvent, Ignored> {
+        let only = self.contacts.first().filter(|_| self.contacts.len() == 1);
+        let matching =
+            self.contacts.iter().find(|contact| contact_ids(contact).iter().any(|id| ids.contains(id)));
+        let contact = matching.or(only.filter(|_| ids.is_empty()));
+        let addresses = merged(ids.into_iter().chain(contact.map(contact_ids).unwrap_or_default()));
+        if addresses.is_empty() {
+            return Err(Ignored::Malformed);
+        }
+        // `wa_id` can differ from `from`. That is enough for a name, but not for linking addresses.
+        let profile = contact.or(only).map_or(&Value::Null, |contact| &contact["profile"]);
+        let username = profile["username"].string().map(|name| name.trim_start_matches('@').to_owned());
+        Ok(InboundEvent {
+            account: self.account.clone(),
+            addresses,
+            provider_id: id,
+            sent_at: item["timestamp"].number().map(Time::from_seconds),
+            profile: Profile { name: profile["name"].string(), username, ..Profile::default() },
+            kind,
+        })
+    }
+}
+
+/// The id of an event that is not a plain message, which can share its `id` with one.
+fn derived_id(id: &str, kind: &str, item: &Value) -> String {
+    format!("{id}:{kind}:{}", item["timestamp"].string().unwrap_or_default())
+}
+
+fn reject_group(item: &Value) -> Result<(), Ignored> {
+    let is_group = item["group_id"].string().is_some() || item["recipient_type"] == "group";
+    if is_group { Err(Ignored::Group) } else { Ok(()) }
+}
+
+/// The id and kind of a message in either direction.
+fn read_message(item: &Value) -> Result<(String, InboundKind), Ignored> {
+    reject_group(item)?;
+    let id = item["id"].string().ok_or(Ignored::Malformed)?;
+    let name = item["type"].text();
+    let target = |key: &str| item[name][key].string().ok_or(Ignored::Malformed);
+    let kind = match name {
+        "reaction" => {
+            InboundKind::Reaction { target: target("message_id")?, emoji: item[name]["emoji"].string() }
+        }
+        "edit" => {
+            let text = content::read(&item[name]["message"]).ok_or(Ignored::Notice)?.text;
+            InboundKind::Edit { target: target("original_message_id")?, text }
+        }
+        "revoke" => InboundKind::Delete { target: target("original_message_id")? },
+        // The customer opened the chat without writing, which opens no reply window.
+        "request_welcome" => return Err(Ignored::Notice),
+        _ => match content::read(item) {
+            Some(message) => return Ok((id, InboundKind::Message(message))),
+            None => InboundKind::Unsupported { kind: content::kind_name(item) },
+        },
+    };
+    // A reaction and its removal can share a second.
+    let is_removal = matches!(kind, InboundKind::Reaction { emoji: None, .. });
+    Ok((derived_id(&id, if is_removal { "unreaction" } else { name }, item), kind))
+}
+
+fn message(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
+    let sender = addresses(&item["from_user_id"], &item["from"], &item["from_parent_user_id"]);
+    if item["type"] == "system" {
+        return system(change, item, sender);
+    }
+    let (id, kind) = read_message(item)?;
+    change.event(item, sender, id, kind)
+}
+
+/// A message that was sent from the WhatsApp Business app on the same number.
+fn echo(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
+    let echo = |message| InboundKind::Echo(Echo { message, correlation: None });
+    let (id, kind) = read_message(item)?;
+    let kind = match kind {
+        InboundKind::Message(message) => echo(message),
+        InboundKind::Unsupported { kind } => echo(InboundMessage::text(readable::unsupported(&kind))),
+        // It would count as the customer's reply.
+        InboundKind::Reaction { .. } => return Err(Ignored::Notice),
+        other => other,
+    };
+    change.event(item, addresses(&item["to_user_id"], &item["to"], &item["to_parent_user_id"]), id, kind)
+}
+
+fn system(change: &Change<'_>, item: &Value, sender: Vec<Address>) -> Result<InboundEvent, Ignored> {
+    reject_group(item)?;
+    let system = &item["system"];
+    let phone = system.get("new_wa_id").unwrap_or(&system["wa_id"]);
+    let current = addresses(&system["user_id"], phone, &system["parent_user_id"]);
+    let changes = ["user_changed_number", "customer_changed_number", "user_changed_user_id"];
+    if !changes.contains(&system["type"].text()) || current.is_empty() {
+        return Err(Ignored::Notice);
+    }
+    let named =
+        addresses(&system["previous_user_id"], &system["customer"], &system["previous_parent_user_id"]);
+    let id = derived_id(item["id"].text(), "system", item);
+    address_change(change, item, id, current, merged(named.into_iter().chain(sender)))
+}
+
+fn id_update(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
+    let (user, parent) = (&item["user_id"], &item["parent_user_id"]);
+    let current = addresses(&user["current"], &item["wa_id"], &parent["current"]);
+    let previous = addresses(&user["previous"], &Value::Null, &parent["previous"]);
+    let id = derived_id(user["current"].text(), "user_id_update", item);
+    address_change(change, item, id, current, previous)
+}
+
+fn address_change(
+    change: &Change<'_>,
+    item: &Value,
+    id: String,
+    current: Vec<Address>,
+    mut previous: Vec<Address>,
+) -> Result<InboundEvent, Ignored> {
+    previous.retain(|address| !current.contains(address));
+    let mut event =
+        change.event(item, current, id, InboundKind::AddressChanged { previous: previous.clone() })?;
+    // The contact can still list the old ids.
+    event.addresses.retain(|address| !previous.contains(address));
+    if event.addresses.is_empty() { Err(Ignored::Malformed) } else { Ok(event) }
+}
+
+fn status(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
+    reject_group(item)?;
+    let id = item["id"].string().ok_or(Ignored::Malformed)?;
+    let receipt = |status| {
+        let correlation = correlation(&item["biz_opaque_callback_data"]);
+        InboundKind::Receipt(Receipt { target: ReceiptTarget::Message(id.clone()), status, correlation })
+    };
+    let name = item["status"].text();
+    let kind = match name {
+        "sent" => receipt(ReceiptStatus::Sent),
+        "delivered" => receipt(ReceiptStatus::Delivered),
+        "read" | "played" => receipt(ReceiptStatus::Read),
+        "failed" => {
+            let unexplained =
+                || Reason::new(ErrorClass::Unexpected, "WhatsApp could not deliver the message.");
+            receipt(ReceiptStatus::Failed(errors::classify(&item["errors"][0]).unwrap_or_else(unexplained)))
+        }
+        "deleted" => InboundKind::Delete { target: id.clone() },
+        _ => return Err(Ignored::Notice),
+    };
+    let parent = item.get("recipient_parent_user_id").unwrap_or(&item["parent_recipient_user_id"]);
+    let recipient = addresses(&item["recipient_user_id"], &item["recipient_id"], parent);
+    change.event(item, recipient, format!("{id}:{name}"), kind)
+}
+
+fn preference(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
+    let value = item["value"].text();
+    let kind = match value {
+        "stop" => InboundKind::OptOut,
+        "resume" | "signup" => InboundKind::OptIn,
+        _ => return Err(Ignored::Notice),
+    };
+    let mut event = change.event(item, contact_ids(item), String::new(), kind)?;
+    let customer = event.addresses.first().map_or("", |address| &address.value);
+    event.provider_id = derived_id(customer, value, item);
+    Ok(event)
+}

@@ -1,0 +1,95 @@
+//! Cards as a carousel, or one after another.
+
+use std::collections::BTreeSet;
+
+use super::parts::Parts;
+use super::readable::lines;
+use super::{choices, payload};
+use crate::{Action, CardLimits, CardShape, Content, ContentKind, Fallback, Item, PartBody};
+
+/// Adds the cards below `text`.
+pub(super) fn add(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<Fallback> {
+    let Some(limits) = parts.capabilities.cards.filter(|limits| fit(parts, &content.items, limits)) else {
+        parts.text(text);
+        let mut position = 0;
+        for card in &content.items {
+            position += add_card(parts, card, position);
+        }
+        return Some(Fallback::CardSequence);
+    };
+    let mut content = content.clone();
+    let answers = content.items.iter_mut().flat_map(|card| &mut card.actions).filter(|it| it.url.is_none());
+    for (position, action) in answers.enumerate() {
+        action.id = payload::encode(parts.seq, &action.id, position, parts.capabilities.payload_bytes);
+    }
+    let titles = lines(content.items.iter().map(|card| &card.title));
+    parts.content(if text.is_empty() && limits.text > 0 { &titles } else { text }, limits.text, content);
+    None
+}
+
+fn fit(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
+    let card_fits = |card: &Item| {
+        parts.label_fits(&card.title, limits.title)
+            && parts.label_fits(card.text.as_deref().unwrap_or_default(), limits.description)
+            && card.actions.len() <= limits.max_actions
+            && card.actions.iter().all(|action| parts.label_fits(&action.title, limits.action_title))
+    };
+    let has_shape = match limits.shape {
+        CardShape::Any => true,
+        CardShape::LinkOnly => cards.iter().all(has_one_link),
+        CardShape::Uniform => are_uniform(parts, cards, limits),
+    };
+    (limits.min_cards..=limits.max_cards).contains(&cards.len()) && has_shape && cards.iter().all(card_fits)
+}
+
+fn has_one_link(card: &Item) -> bool {
+    matches!(card.actions.as_slice(), [Action { url: Some(_), .. }])
+}
+
+fn are_uniform(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
+    let count = cards.first().map_or(0, |card| card.actions.len());
+    let has_answers = |card: &Item| {
+        let titles: BTreeSet<_> =
+            card.actions.iter().filter(|it| it.url.is_none()).map(|it| &it.title).collect();
+        count > 0 && card.actions.len() == count && titles.len() == count
+    };
+    let body_fits = |card: &Item| {
+        let body = lines([&card.title, card.text.as_deref().unwrap_or_default()]);
+        // WhatsApp allows two line breaks in a card.
+        parts.label_fits(&body, limits.description) && body.lines().count() <= 3
+    };
+    cards.iter().all(|card| card.image.is_some() && body_fits(card))
+        && (cards.iter().all(has_one_link) || cards.iter().all(has_answers))
+}
+
+/// Adds one card of a sequence and returns the number of its answers, which start at position `first`.
+fn add_card(parts: &mut Parts<'_>, card: &Item, first: usize) -> usize {
+    let answer = |it: &Action| Item { id: it.id.clone(), title: it.title.clone(), ..Item::default() };
+    let answers: Vec<Item> = card.actions.iter().filter(|it| it.url.is_none()).map(answer).collect();
+    let count = answers.len();
+    let image = card.image.as_ref().zip(parts.capabilities.image_urls);
+
+    let mut text = vec![card.title.clone()];
+    text.extend(card.text.clone());
+    text.extend(card.image.clone().filter(|_| image.is_none()));
+    text.extend(card.actions.iter().filter_map(|it| Some(format!("{}: {}", it.title, it.url.as_ref()?))));
+
+    // Where a channel has only quick replies, the next card would make them disappear.
+    if count > 0 && parts.capabilities.list.is_some() {
+        if let Some((url, _)) = image {
+            parts.push(PartBody::Image { url: url.clone(), caption: String::new() });
+        }
+        let content =
+            Content { kind: ContentKind::QuickReplies, button: None, multiple: false, items: answers };
+        choices::add(parts, &lines(text), &content, first);
+        return count;
+    }
+    text.push(choices::menu(&answers, first));
+    match image {
+        Some((url, limit)) => {
+            parts.captioned(&lines(text), limit, |caption| PartBody::Image { url: url.clone(), caption });
+        }
+        None => parts.text(&lines(text)),
+    }
+    count
+}
