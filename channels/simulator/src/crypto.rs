@@ -1,0 +1,105 @@
+//! The encodings, signatures and ciphers that providers use.
+
+use aws_lc_rs::cipher::{AES_256, EncryptingKey, EncryptionContext, UnboundCipherKey};
+use aws_lc_rs::{digest, hmac};
+use base64::Engine as _;
+use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use serde_json::Value;
+
+use crate::http::Request;
+use crate::world::now;
+
+/// The key of every Standard Webhooks signature.
+pub(crate) const STANDARD_KEY: &[u8] = b"simulated-standard-webhooks-key!";
+/// How far a signed time may be from the clock, in seconds.
+pub(crate) const TOLERANCE: u64 = 300;
+
+pub(crate) fn base64(bytes: impl AsRef<[u8]>) -> String {
+    STANDARD.encode(bytes)
+}
+
+pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
+    STANDARD.decode(text).ok()
+}
+
+pub(crate) fn base64url(bytes: impl AsRef<[u8]>) -> String {
+    URL_SAFE_NO_PAD.encode(bytes)
+}
+
+pub(crate) fn from_base64url(text: &str) -> Option<Vec<u8>> {
+    URL_SAFE_NO_PAD.decode(text).ok()
+}
+
+pub(crate) fn hex(bytes: impl AsRef<[u8]>) -> String {
+    bytes.as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+pub(crate) fn from_hex(text: &str) -> Option<Vec<u8>> {
+    (0..text.len()).step_by(2).map(|at| u8::from_str_radix(text.get(at..at + 2)?, 16).ok()).collect()
+}
+
+pub(crate) fn sha1(bytes: impl AsRef<[u8]>) -> Vec<u8> {
+    digest::digest(&digest::SHA1_FOR_LEGACY_USE_ONLY, bytes.as_ref()).as_ref().to_vec()
+}
+
+pub(crate) fn sha256(bytes: impl AsRef<[u8]>) -> Vec<u8> {
+    digest::digest(&digest::SHA256, bytes.as_ref()).as_ref().to_vec()
+}
+
+pub(crate) fn hmac_sha1(key: &[u8], bytes: impl AsRef<[u8]>) -> Vec<u8> {
+    hmac::sign(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, key), bytes.as_ref()).as_ref().to_vec()
+}
+
+pub(crate) fn hmac_sha256(key: &[u8], bytes: impl AsRef<[u8]>) -> Vec<u8> {
+    hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key), bytes.as_ref()).as_ref().to_vec()
+}
+
+/// AES-256-CTR from a zero counter, which also decrypts.
+pub(crate) fn aes_ctr(key: &[u8], bytes: &[u8]) -> Option<Vec<u8>> {
+    let key = EncryptingKey::ctr(UnboundCipherKey::new(&AES_256, key).ok()?).ok()?;
+    let mut bytes = bytes.to_vec();
+    key.less_safe_encrypt(&mut bytes, EncryptionContext::Iv128([0u8; 16].into())).ok()?;
+    Some(bytes)
+}
+
+/// Encrypts whole blocks with AES-256-CBC.
+pub(crate) fn aes_cbc(key: &[u8], iv: [u8; 16], mut blocks: Vec<u8>) -> Option<Vec<u8>> {
+    let key = EncryptingKey::cbc(UnboundCipherKey::new(&AES_256, key).ok()?).ok()?;
+    key.less_safe_encrypt(&mut blocks, EncryptionContext::Iv128(iv.into())).ok()?;
+    Some(blocks)
+}
+
+/// [`STANDARD_KEY`] as it is configured.
+pub(crate) fn standard_secret() -> String {
+    format!("whsec_{}", base64(STANDARD_KEY))
+}
+
+pub(crate) fn standard_signature(key: &[u8], id: &str, timestamp: &str, body: &[u8]) -> String {
+    format!("v1,{}", base64(hmac_sha256(key, [id.as_bytes(), b".", timestamp.as_bytes(), b".", body].concat())))
+}
+
+pub(crate) fn has_standard_signature(request: &Request) -> bool {
+    let (id, timestamp) = (request.header("webhook-id"), request.header("webhook-timestamp"));
+    let expected = standard_signature(STANDARD_KEY, id, timestamp, &request.body);
+    is_recent(timestamp.parse().ok(), TOLERANCE)
+        && request.header("webhook-signature").split(' ').any(|signature| signature == expected)
+}
+
+/// Whether a time in Unix seconds is within `tolerance` seconds of the clock.
+pub(crate) fn is_recent(time: Option<i64>, tolerance: u64) -> bool {
+    time.is_some_and(|time| time.abs_diff(now() / 1_000) <= tolerance)
+}
+
+/// The header and claims of a JWT, if `verify` accepts its signed bytes and signature.
+pub(crate) fn verified_jwt(
+    token: &str,
+    algorithm: &str,
+    verify: impl FnOnce(&[u8], &[u8]) -> bool,
+) -> Option<(Value, Value)> {
+    let (signed, signature) = token.rsplit_once('.')?;
+    let (header, claims) = signed.split_once('.')?;
+    let parse = |part: &str| serde_json::from_slice::<Value>(&from_base64url(part)?).ok();
+    let (header, claims) = (parse(header)?, parse(claims)?);
+    (header["alg"] == algorithm && verify(signed.as_bytes(), &from_base64url(signature)?))
+        .then_some((header, claims))
+}

@@ -1,0 +1,236 @@
+//! Apple Messages for Business: the gateway, and its store of encrypted attachments.
+
+use std::io::Write as _;
+
+use axum::response::{IntoResponse as _, Response};
+use bytes::Bytes;
+use flate2::write::GzEncoder;
+use serde_json::{Value, json};
+
+use super::{Event, Input, Provider, Reply, Submission, ok, show_typing, stored};
+use crate::http::{Failure, Request, authorize, list, optional, require, respond, scalar, text};
+use crate::webhook::Signed;
+use crate::world::{Thread, World, now};
+use crate::{Choice, File, Kind, Message, Webhook, crypto};
+
+const MSP: &str = "5a000000-0000-4000-8000-000000000001";
+const BUSINESS: &str = "b1000000-0000-4000-8000-000000000001";
+const SECRET: &[u8] = b"simulated-apple-messages-secret!";
+const BID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:\
+                   com.apple.icloud.apps.messages.business.extension";
+const OWNER: &str = "simulated-owner";
+/// Marks the place of an attachment in the text.
+const PLACEHOLDER: char = '\u{fffc}';
+/// Apple documents no limit for texts.
+const TEXT: usize = 100_000;
+
+pub(super) struct Apple;
+
+impl Provider for Apple {
+    fn settings(&self, api_url: &str) -> String {
+        let secret = crypto::base64(SECRET);
+        format!("api_url = \"{api_url}\"\nmsp_id = \"{MSP}\"\nbusiness_id = \"{BUSINESS}\"\nsecret = \"{secret}\"\n")
+    }
+
+    fn addresses(&self, number: u32) -> Vec<String> {
+        vec![format!("urn:mbid:AQAAY/simulated+{number}=")]
+    }
+
+    fn message_id(&self, serial: u64, _: u64) -> String {
+        format!("{:08x}-0000-4000-8000-{:012x}", serial >> 48, serial & 0xffff_ffff_ffff)
+    }
+
+    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+        let mut message = match input {
+            Input::Text { text, .. } => json!({"type": "text", "body": text}),
+            Input::File { file, caption, .. } => {
+                let attachment = json!({
+                    "name": file.name, "mimeType": file.mime, "size": file.data.len(), "owner": OWNER,
+                    "url": format!("{}/mmcs/{}", event.api_url, file.id), "signature": crypto::hex(&file.id),
+                    "key": format!("00{}", crypto::hex(crypto::sha256(&file.id))),
+                });
+                json!({"type": "text", "body": format!("{PLACEHOLDER}{caption}"), "attachments": [attachment]})
+            }
+            Input::Reaction { message, emoji } => {
+                json!({"type": "text", "body": format!("Reacted {emoji} to “{}”", message.text)})
+            }
+            Input::Tap { message, choice } => {
+                json!({"type": "interactive", "interactiveData": {"bid": BID, "data": answer(message, choice)}})
+            }
+            Input::Typing => json!({"type": "typing_start"}),
+            Input::Unknown => json!({"type": "hologram"}),
+            Input::OptOut => json!({"type": "close"}),
+            Input::Location { .. } | Input::Edit { .. } | Input::Delete { .. } | Input::Echo { .. } => return None,
+        };
+        (message["v"], message["id"], message["locale"]) = (json!(1), json!(event.id), json!("en_US"));
+        (message["sourceId"], message["destinationId"]) = (json!(event.thread.address), json!(BUSINESS));
+        Some(message.to_string())
+    }
+
+    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
+        let parts = [json!({"alg": "HS256", "typ": "JWT"}), json!({"aud": MSP, "iat": now() / 1_000})];
+        let signed = parts.map(|part| crypto::base64url(part.to_string())).join(".");
+        let signature = crypto::base64url(crypto::hmac_sha256(&webhook.key(SECRET), &signed));
+        let message: Value = serde_json::from_str(&webhook.body).unwrap_or_default();
+        let mut request = webhook.json_with("authorization", format!("Bearer {signed}.{signature}"));
+        request.headers.extend([
+            ("id", webhook.id.clone()),
+            ("source-id", scalar(&message["sourceId"])),
+            ("destination-id", BUSINESS.to_owned()),
+            ("capability-list", "AUTH2,FORM,LIST,QUICK,TIME".to_owned()),
+            ("device-agent", "iPhone OS".to_owned()),
+            ("content-encoding", "gzip".to_owned()),
+        ]);
+        let mut gzip = GzEncoder::new(Vec::new(), flate2::Compression::fast());
+        let body = gzip.write_all(&request.body).and_then(|()| gzip.finish()).expect("memory is writable");
+        Signed { body, ..request }
+    }
+
+    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+        let segments = request.segments();
+        let (api_url, path) = (world.api_url(Kind::Apple), segments.strip_prefix(&["v1"]).unwrap_or(&segments));
+        if path.first() != Some(&"content") {
+            authenticate(request)?;
+        }
+        match (request.method.as_str(), path) {
+            ("POST", ["message"]) => send(world, request),
+            ("GET", ["preUpload"]) => {
+                let has_size = ["size", "mmcs-size"].iter().any(|name| request.header(name).parse::<u64>().is_ok());
+                require(has_size, "the size header is required")?;
+                let id = world.store_file("", "", Bytes::new()).id;
+                let (upload, url) = (format!("{api_url}/content/{id}"), format!("{api_url}/mmcs/{id}"));
+                ok(json!({"upload-url": upload, "mmcs-url": url, "mmcs-owner": OWNER}))
+            }
+            ("POST", ["content", id]) => {
+                world.file(id).ok_or(Failure::NotFound)?.data = request.body.clone();
+                ok(json!({"singleFile": {"fileChecksum": crypto::base64(id), "size": request.body.len()}}))
+            }
+            ("GET", ["preDownload"]) => {
+                let id = stored_at(world, request.header("url"), request.header("owner"), request.header("signature"))?.id;
+                ok(json!({"download-url": format!("{api_url}/content/{id}")}))
+            }
+            ("GET", ["content", id]) => {
+                let data = crypto::aes_ctr(&crypto::sha256(id), &stored(world, id)?.data).ok_or(Failure::Unavailable)?;
+                Ok(Reply::Download(File { mime: "application/octet-stream".into(), data: data.into(), ..File::default() }))
+            }
+            _ => Err(Failure::NotFound),
+        }
+    }
+
+    fn accepted(&self, _: &Thread, _: &Message) -> Response {
+        ().into_response()
+    }
+
+    fn error(&self, failure: &Failure) -> Response {
+        let status = match failure {
+            Failure::Unauthorized => 403,
+            Failure::NotFound | Failure::Unreachable => 404,
+            Failure::OptedOut => 410,
+            Failure::Throttled => 429,
+            Failure::Unavailable => 500,
+            Failure::Invalid(_) | Failure::WindowClosed | Failure::QuotaExceeded => 400,
+        };
+        respond(status, json!(failure.detail()))
+    }
+}
+
+fn authenticate(request: &Request) -> Result<(), Failure> {
+    let verify = |signed: &[u8], signature: &[u8]| crypto::hmac_sha256(SECRET, signed) == signature;
+    let (_, claims) = crypto::verified_jwt(request.bearer(), "HS256", verify).ok_or(Failure::Unauthorized)?;
+    authorize(claims["iss"] == MSP && crypto::is_recent(claims["iat"].as_i64(), 3_600))?;
+    require(request.header("source-id") == BUSINESS, "source-id must be the business")
+}
+
+/// The file that an attachment's URL, owner and Base64 signature name.
+fn stored_at(world: &mut World, url: &str, owner: &str, signature: &str) -> Result<File, Failure> {
+    let file = stored(world, url.rsplit('/').next().unwrap_or_default())?;
+    require(owner == OWNER && signature == crypto::base64(&file.id), "the owner or signature is wrong")?;
+    Ok(file)
+}
+
+/// The data that was sent, reduced to the chosen item.
+fn answer(message: &Message, choice: &Choice) -> Value {
+    let mut data = message.request["interactiveData"]["data"].clone();
+    let index = message.choices.iter().position(|own| own == choice).unwrap_or_default();
+    let item = json!({"identifier": choice.payload, "title": choice.title, "order": index});
+    if let Some(quick_reply) = data.get_mut("quick-reply") {
+        (quick_reply["selectedIndex"], quick_reply["selectedIdentifier"]) = (json!(index), json!(choice.payload));
+    } else if let Some(picker) = data.get_mut("listPicker") {
+        picker["sections"] = json!([{"title": "Selected", "items": [item]}]);
+    } else {
+        data["event"]["timeslots"] = json!([data["event"]["timeslots"][index]]);
+    }
+    data["replyMessage"] = json!({"title": choice.title});
+    data
+}
+
+fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    let params = &request.params;
+    let (id, destination) = (text(params, "/id", 36)?, text(params, "/destinationId", 512)?);
+    require(id.split('-').map(str::len).eq([8, 4, 4, 4, 12]), "id must be a UUID")?;
+    require(params["v"] == 1 && params["sourceId"] == BUSINESS, "v must be 1, and sourceId the business")?;
+    let agree = request.header("id") == id && request.header("destination-id") == destination;
+    require(agree, "the headers id and destination-id must repeat the body")?;
+    let thread = world.thread_at(Kind::Apple, destination).filter(|thread| thread.last_inbound.is_some());
+    let thread = thread.ok_or(Failure::Unreachable)?;
+    let mut submission = Submission::new(thread, request);
+    let message = &mut submission.message;
+    match text(params, "/type", 32)? {
+        kind @ ("typing_start" | "typing_end") => {
+            show_typing(thread, kind == "typing_start");
+            return Ok(Reply::Respond(().into_response()));
+        }
+        "text" => {
+            let (body, attachments) = (text(params, "/body", TEXT)?, list(params, "/attachments", 0..=1)?);
+            require(body.matches(PLACEHOLDER).count() == attachments.len(), "body needs U+FFFC per attachment")?;
+            message.add_line(body.replace(PLACEHOLDER, "").trim());
+            message.file = attachments.first().map(|attachment| decrypt(world, attachment)).transpose()?;
+        }
+        "interactive" => interactive(&params["interactiveData"], message)?,
+        "richLink" => {
+            message.add_line(text(params, "/richLinkData/title", TEXT)?);
+            message.add_line(text(params, "/richLinkData/url", TEXT)?);
+        }
+        _ => return Err(Failure::Invalid("type is unknown".into())),
+    }
+    Ok(Reply::Send(submission))
+}
+
+fn decrypt(world: &mut World, attachment: &Value) -> Result<File, Failure> {
+    let field = |pointer: &str| text(attachment, pointer, 2_048);
+    let file = stored_at(world, field("/url")?, field("/owner")?, field("/signature-base64")?)?;
+    require(scalar(&attachment["size"]) == file.data.len().to_string(), "size must be that of the upload")?;
+    let key = field("/key")?.strip_prefix("00").and_then(crypto::from_hex);
+    let data = key.and_then(|key| crypto::aes_ctr(&key, &file.data));
+    let data = data.ok_or_else(|| Failure::Invalid("key must be 00 and 32 bytes in hex".into()))?;
+    Ok(world.store_file(field("/name")?, field("/mimeType")?, data.into()))
+}
+
+fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
+    let data = &interactive["data"];
+    require(interactive["bid"] == BID, "bid must be that of the business extension")?;
+    text(data, "/version", 8)?;
+    text(data, "/requestIdentifier", 256)?;
+    let choice = |item: &Value, title: &str| -> Result<Choice, Failure> {
+        Ok(Choice::new(text(item, title, 512)?, text(item, "/identifier", 256)?))
+    };
+    if data.get("quick-reply").is_some() {
+        // The summary appears only after the answer, so the question needs a message of its own.
+        text(data, "/quick-reply/summaryText", TEXT)?;
+        for item in list(data, "/quick-reply/items", 2..=5)? {
+            message.choices.push(choice(item, "/title")?);
+        }
+        return Ok(());
+    }
+    message.add_line(text(interactive, "/receivedMessage/title", 512)?);
+    message.add_line(optional(interactive, "/receivedMessage/subtitle", 512)?);
+    for section in list(data, "/listPicker/sections", 0..=100)? {
+        for item in list(section, "/items", 1..=100)? {
+            message.choices.push(choice(item, "/title")?);
+        }
+    }
+    for slot in list(data, "/event/timeslots", 0..=100)? {
+        message.choices.push(choice(slot, "/startTime")?);
+    }
+    require(!message.choices.is_empty() || data["dynamic"].is_object(), "data has no known content")
+}

@@ -1,0 +1,183 @@
+//! A WeChat service account in secure mode.
+
+use axum::response::Response;
+use serde_json::{Value, json};
+
+use super::{Event, Input, Provider, Reply, Submission, media_class, ok, show_typing, stored};
+use crate::http::{Failure, Request, authorize, list, optional, require, respond, scalar, text};
+use crate::webhook::Signed;
+use crate::world::{Thread, World, now};
+use crate::{Choice, Kind, Message, Webhook, crypto};
+
+const APP_ID: &str = "wx0000000000000001";
+const ACCOUNT: &str = "gh_000000000001";
+const APP_SECRET: &str = "simulated-wechat-app-secret";
+const TOKEN: &str = "simulatedWechatToken";
+const AES_KEY: &[u8; 32] = b"simulated-wechat-encoding-key-32";
+const QUOTA: u32 = 5;
+const TEXT_BYTES: usize = 2_048;
+
+pub(super) struct WeChat;
+
+impl Provider for WeChat {
+    fn settings(&self, api_url: &str) -> String {
+        format!(
+            "api_url = \"{api_url}\"\napp_id = \"{APP_ID}\"\naccount_id = \"{ACCOUNT}\"\n\
+             app_secret = \"{APP_SECRET}\"\ntoken = \"{TOKEN}\"\naes_key = \"{}\"\n",
+            crypto::base64(AES_KEY).trim_end_matches('=')
+        )
+    }
+
+    fn addresses(&self, number: u32) -> Vec<String> {
+        vec![format!("oSimulated{number:018}")]
+    }
+
+    /// Above 2^53, which a parser must not read as a float.
+    fn message_id(&self, serial: u64, _: u64) -> String {
+        (24_000_000_000_000_000 + serial).to_string()
+    }
+
+    fn attempts(&self) -> u32 {
+        4
+    }
+
+    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+        let (kind, fields) = match input {
+            Input::Text { text, .. } => ("text", element("Content", text)),
+            Input::Tap { choice, .. } => {
+                ("text", element("Content", &choice.title) + &element("bizmsgmenuid", &choice.payload))
+            }
+            Input::File { file, voice: true, .. } => ("voice", element("MediaId", &file.id) + &element("Format", "amr")),
+            Input::File { file, .. } => {
+                let kind = Some(media_class(file, "")).filter(|class| ["image", "video"].contains(class))?;
+                (kind, element("MediaId", &file.id))
+            }
+            Input::Location { latitude, longitude, name } => {
+                let place = format!("<Location_X>{latitude}</Location_X><Location_Y>{longitude}</Location_Y>");
+                ("location", place + "<Scale>15</Scale>" + &element("Label", name))
+            }
+            Input::Unknown => ("hologram", String::new()),
+            Input::OptOut => ("event", element("Event", "unsubscribe")),
+            _ => return None,
+        };
+        let id = if kind == "event" { String::new() } else { format!("<MsgId>{}</MsgId>", event.id) };
+        let parties = element("ToUserName", ACCOUNT) + &element("FromUserName", &event.thread.address);
+        let (time, kind) = (event.time / 1_000, element("MsgType", kind));
+        Some(format!("<xml>{parties}\n<CreateTime>{time}</CreateTime>\n{kind}\n{fields}\n{id}\n</xml>"))
+    }
+
+    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
+        let token = String::from_utf8_lossy(&webhook.key(TOKEN)).into_owned();
+        let (timestamp, nonce) = ((now() / 1_000).to_string(), (now() % 1_000_000_007).to_string());
+        let encrypted = crypto::base64(encrypt(&webhook.body));
+        let signature = |extra: &str| {
+            let mut parts = [token.as_str(), &timestamp, &nonce, extra];
+            parts.sort_unstable();
+            crypto::hex(crypto::sha1(parts.concat()))
+        };
+        let query = format!(
+            "?signature={}&timestamp={timestamp}&nonce={nonce}&encrypt_type=aes&msg_signature={}",
+            signature(""),
+            signature(&encrypted)
+        );
+        let body = format!("<xml>{}{}</xml>", element("ToUserName", ACCOUNT), element("Encrypt", &encrypted));
+        Signed { query, headers: vec![("content-type", "text/xml".to_owned())], body: body.into_bytes() }
+    }
+
+    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+        let (params, path) = (&request.params, request.path.join("/"));
+        if path == "cgi-bin/stable_token" {
+            authorize(params["appid"] == APP_ID && params["secret"] == APP_SECRET)?;
+            require(params["grant_type"] == "client_credential", "grant_type must be client_credential")?;
+            return ok(json!({"access_token": world.token(Kind::WeChat), "expires_in": 7_200}));
+        }
+        authorize(request.query("access_token") == world.token(Kind::WeChat))?;
+        match (request.method.as_str(), path.as_str()) {
+            ("POST", "cgi-bin/message/custom/send") => send(world, request),
+            ("POST", "cgi-bin/message/custom/typing") => {
+                show_typing(recipient(world, params)?, params["command"] == "Typing");
+                ok(json!({"errcode": 0, "errmsg": "ok"}))
+            }
+            ("POST", "cgi-bin/media/upload") => {
+                let (upload, kind) = (request.upload("media")?, request.query("type"));
+                require(["image", "voice", "video", "thumb"].contains(&kind), "invalid media type")?;
+                require(upload.data.len() <= if kind == "voice" { 2 << 20 } else { 10 << 20 }, "invalid media size")?;
+                let id = world.store_file(&upload.name, &upload.mime, upload.data.clone()).id;
+                ok(json!({"type": kind, "media_id": id, "created_at": now() / 1_000}))
+            }
+            ("GET", "cgi-bin/media/get") => stored(world, request.query("media_id")).map(Reply::Download),
+            _ => Err(Failure::NotFound),
+        }
+    }
+
+    fn accepted(&self, _: &Thread, _: &Message) -> Response {
+        respond(200, json!({"errcode": 0, "errmsg": "ok"}))
+    }
+
+    /// Errors have the status 200 too.
+    fn error(&self, failure: &Failure) -> Response {
+        let code = match failure {
+            Failure::Unauthorized => 42_001,
+            Failure::NotFound => 40_066,
+            Failure::Invalid(_) => 40_035,
+            Failure::Unreachable => 40_003,
+            Failure::OptedOut => 43_004,
+            Failure::WindowClosed => 45_015,
+            Failure::QuotaExceeded => 45_047,
+            Failure::Throttled => 45_009,
+            Failure::Unavailable => -1,
+        };
+        respond(200, json!({"errcode": code, "errmsg": failure.detail()}))
+    }
+}
+
+fn element(name: &str, text: &str) -> String {
+    format!("<{name}><![CDATA[{}]]></{name}>", text.replace("]]>", "]]]]><![CDATA[>"))
+}
+
+/// The padding fills blocks of 32 bytes, not AES's 16.
+fn encrypt(xml: &str) -> Vec<u8> {
+    let length = u32::try_from(xml.len()).unwrap_or(u32::MAX).to_be_bytes();
+    let mut plain = [&crypto::sha256(xml)[..16], &length, xml.as_bytes(), APP_ID.as_bytes()].concat();
+    let padding = 32 - plain.len() % 32;
+    plain.resize(plain.len() + padding, padding as u8);
+    crypto::aes_cbc(AES_KEY, std::array::from_fn(|index| AES_KEY[index]), plain).expect("whole blocks")
+}
+
+fn recipient<'a>(world: &'a mut World, params: &Value) -> Result<&'a mut Thread, Failure> {
+    world.thread_at(Kind::WeChat, &scalar(&params["touser"])).ok_or(Failure::Unreachable)
+}
+
+fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    let params = &request.params;
+    let thread = recipient(world, params)?;
+    let mut submission = Submission::new(thread, request);
+    if !thread.wrote_within(48) {
+        submission.failure = Some(Failure::WindowClosed);
+    } else if thread.replies >= QUOTA {
+        submission.failure = Some(Failure::QuotaExceeded);
+    }
+    let message = &mut submission.message;
+    match text(params, "/msgtype", 32)? {
+        "text" => message.add_line(text(params, "/text/content", TEXT_BYTES)?),
+        kind @ ("image" | "voice" | "video") => {
+            message.file = Some(stored(world, text(&params[kind], "/media_id", 128)?)?);
+        }
+        "msgmenu" => {
+            message.add_line(optional(params, "/msgmenu/head_content", TEXT_BYTES)?);
+            message.add_line(optional(params, "/msgmenu/tail_content", TEXT_BYTES)?);
+            for item in list(params, "/msgmenu/list", 1..=50)? {
+                message.choices.push(Choice::new(text(item, "/content", TEXT_BYTES)?, text(item, "/id", 200)?));
+            }
+        }
+        "news" => {
+            let article = &list(params, "/news/articles", 1..=1)?[0];
+            for field in ["/title", "/description", "/url"] {
+                message.add_line(optional(article, field, TEXT_BYTES)?);
+            }
+        }
+        _ => return Err(Failure::Invalid("invalid message type".into())),
+    }
+    require(message.text.len() <= TEXT_BYTES, "content size out of limit")?;
+    Ok(Reply::Send(submission))
+}

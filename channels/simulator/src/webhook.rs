@@ -1,0 +1,94 @@
+//! Posts webhooks to Holdfast, and redelivers them until they are acknowledged.
+
+use std::time::Duration;
+
+use crate::{Fault, Kind, Simulator};
+
+/// How long a provider waits for a response.
+pub(crate) const DEADLINE: Duration = Duration::from_secs(15);
+/// The backoff between redeliveries. Real providers wait minutes or hours.
+const FIRST_BACKOFF: Duration = Duration::from_millis(100);
+const LONGEST_BACKOFF: Duration = Duration::from_secs(2);
+
+/// An event for Holdfast. It is signed anew each time it is posted.
+#[derive(Clone, Debug)]
+pub struct Webhook {
+    /// The id of the message.
+    pub id: String,
+    /// The body, before compression or encryption.
+    pub body: String,
+    pub(crate) kind: Kind,
+    pub(crate) url: String,
+    pub(crate) forged: bool,
+}
+
+/// A webhook as it is transmitted.
+#[derive(Default)]
+pub(crate) struct Signed {
+    pub query: String,
+    pub headers: Vec<(&'static str, String)>,
+    pub body: Vec<u8>,
+}
+
+impl Webhook {
+    /// The same event, signed with a key that differs in one bit.
+    #[must_use]
+    pub fn forged(self) -> Self {
+        Self { forged: true, ..self }
+    }
+
+    pub(crate) fn key(&self, secret: impl AsRef<[u8]>) -> Vec<u8> {
+        let mut key = secret.as_ref().to_vec();
+        if let Some(last) = key.last_mut() {
+            *last ^= u8::from(self.forged);
+        }
+        key
+    }
+
+    /// Its JSON body with one more header.
+    pub(crate) fn json_with(&self, name: &'static str, value: String) -> Signed {
+        let headers = vec![("content-type", "application/json".to_owned()), (name, value)];
+        Signed { query: String::new(), headers, body: self.body.clone().into_bytes() }
+    }
+}
+
+impl Simulator {
+    /// Posts a webhook once. Returns the status, or `None` if there was no response.
+    pub async fn post(&self, webhook: &Webhook) -> Option<u16> {
+        let (url, signed) = {
+            let mut world = self.world();
+            (world.route(&webhook.url)?, webhook.kind.provider().sign(&world, webhook))
+        };
+        let mut request = self.0.client.post(format!("{url}{}", signed.query)).body(signed.body);
+        for (name, value) in signed.headers {
+            request = request.header(name, value);
+        }
+        let response = request.send().await.ok()?;
+        let status = response.status().as_u16();
+        // Reading the body lets the connection be reused. The status counts even if that fails.
+        let _ = response.bytes().await;
+        Some(status)
+    }
+
+    /// Posts a webhook as often as its provider would. The error is the last status.
+    pub(crate) async fn deliver(&self, webhook: &Webhook) -> Result<(), Option<u16>> {
+        let (mut backoff, mut status) = (FIRST_BACKOFF, self.post(webhook).await);
+        for _ in 1..webhook.kind.provider().attempts() {
+            // The same signature or size would be rejected again.
+            if matches!(status, Some(200..300 | 400 | 403 | 413)) {
+                break;
+            }
+            tokio::time::sleep(backoff).await;
+            backoff = LONGEST_BACKOFF.min(backoff * 2);
+            status = self.post(webhook).await;
+        }
+        if !matches!(status, Some(200..300)) {
+            return Err(status);
+        }
+        if self.world().faults.occurs(webhook.kind, Fault::DuplicateWebhook) {
+            let (simulator, webhook) = (self.clone(), webhook.clone());
+            tokio::spawn(async move { simulator.post(&webhook).await });
+        }
+        Ok(())
+    }
+}
