@@ -33,6 +33,11 @@ impl Phone {
         self.with_thread(|thread| thread.address.clone())
     }
 
+    /// Whether this is one of its addresses. On WhatsApp it has two.
+    pub fn has_address(&self, address: &str) -> bool {
+        self.kind.provider().addresses(self.number).iter().any(|own| own == address)
+    }
+
     /// The same phone, whose actions happened `age` ago. This closes reply windows without waiting.
     #[must_use]
     pub fn backdated(&self, age: Duration) -> Self {
