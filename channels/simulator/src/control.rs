@@ -17,7 +17,8 @@ use crate::server::serve_file;
 use crate::{Action, Fault, Kind, Push, Simulator, Target};
 
 pub(crate) fn routes() -> Router<Simulator> {
-    let asset = |mime: &'static str, text: &'static str| get(move || async move { ([("content-type", mime)], text) });
+    let asset =
+        |mime: &'static str, text: &'static str| get(move || async move { ([("content-type", mime)], text) });
     Router::new()
         .route("/", get(|| async { Html(include_str!("../page/phone.html")) }))
         .route("/phone.css", asset("text/css", include_str!("../page/phone.css")))
@@ -83,7 +84,10 @@ async fn push_config(State(simulator): State<Simulator>, Path(service): Path<Pus
     simulator.push_toml(service)
 }
 
-async fn connect(State(simulator): State<Simulator>, Json(nodes): Json<Vec<String>>) -> Result<StatusCode, Error> {
+async fn connect(
+    State(simulator): State<Simulator>,
+    Json(nodes): Json<Vec<String>>,
+) -> Result<StatusCode, Error> {
     simulator.connect(&nodes)?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -135,10 +139,15 @@ struct Injection {
     probability: Option<f64>,
 }
 
-async fn inject(State(simulator): State<Simulator>, Json(body): Json<Injection>) -> Result<StatusCode, Error> {
+async fn inject(
+    State(simulator): State<Simulator>,
+    Json(body): Json<Injection>,
+) -> Result<StatusCode, Error> {
     match (body.times, body.probability) {
         (Some(times), None) => simulator.inject(body.target, body.fault, times),
-        (None, Some(probability @ 0.0..=1.0)) => simulator.inject_randomly(body.target, body.fault, probability),
+        (None, Some(probability @ 0.0..=1.0)) => {
+            simulator.inject_randomly(body.target, body.fault, probability)
+        }
         _ => return Err(Error(422, "give either `times`, or a `probability` from 0 to 1".into())),
     }
     Ok(StatusCode::NO_CONTENT)
@@ -154,7 +163,8 @@ async fn rejections(State(simulator): State<Simulator>) -> Json<Value> {
 }
 
 async fn consumed(State(simulator): State<Simulator>) -> Json<Value> {
-    let requests = simulator.consumer_requests().into_iter().map(|(id, body)| json!({"id": id, "body": body}));
+    let requests =
+        simulator.consumer_requests().into_iter().map(|(id, body)| json!({"id": id, "body": body}));
     Json(json!({"requests": requests.collect::<Vec<_>>()}))
 }
 
@@ -169,7 +179,10 @@ async fn add_device(State(simulator): State<Simulator>, Json(body): Json<NewDevi
     Json(json!({"device": device.index, "registration": device.registration()}))
 }
 
-async fn notifications(State(simulator): State<Simulator>, Path(index): Path<usize>) -> Result<Json<Value>, Error> {
+async fn notifications(
+    State(simulator): State<Simulator>,
+    Path(index): Path<usize>,
+) -> Result<Json<Value>, Error> {
     let world = simulator.world();
     let device = world.devices.get(index).ok_or_else(|| Error(404, "no such device".into()))?;
     Ok(Json(json!({"notifications": device.notifications})))

@@ -75,7 +75,10 @@ pub(crate) fn standard_secret() -> String {
 }
 
 pub(crate) fn standard_signature(key: &[u8], id: &str, timestamp: &str, body: &[u8]) -> String {
-    format!("v1,{}", base64(hmac_sha256(key, [id.as_bytes(), b".", timestamp.as_bytes(), b".", body].concat())))
+    format!(
+        "v1,{}",
+        base64(hmac_sha256(key, [id.as_bytes(), b".", timestamp.as_bytes(), b".", body].concat()))
+    )
 }
 
 pub(crate) fn has_standard_signature(request: &Request) -> bool {

@@ -93,7 +93,9 @@ impl Phone {
         for webhook in webhooks {
             let result = self.simulator.deliver(webhook).await;
             self.with_thread(|thread| {
-                if let Some(message) = thread.message_mut(&webhook.id).filter(|own| own.status == Status::Sent) {
+                if let Some(message) =
+                    thread.message_mut(&webhook.id).filter(|own| own.status == Status::Sent)
+                {
                     message.status = if result.is_ok() { Status::Delivered } else { Status::Failed };
                 }
             });
@@ -112,7 +114,9 @@ impl Phone {
         let (id, serial) = (world.next_id(kind, self.number), world.next_serial());
         let file = store_file(&mut world, kind, action);
         let thread = world.thread(kind, self.number);
-        let Some(input) = resolve(thread, action, file.as_ref())? else { return Ok(read(kind, thread, &url)) };
+        let Some(input) = resolve(thread, action, file.as_ref())? else {
+            return Ok(read(kind, thread, &url));
+        };
         let time = now() - i64::try_from(self.age.as_millis())?;
         let event = Event { thread, id: &id, serial, time, api_url: &api_url };
         let body = kind.provider().inbound(&event, &input);
@@ -191,7 +195,11 @@ fn shown(input: &Input<'_>) -> Option<Message> {
         Input::Tap { choice, .. } => bubble(&choice.title),
         Input::Unknown => bubble("A new kind of message"),
         Input::Echo { text } => Message { from_business: true, status: Status::Read, ..bubble(text) },
-        Input::Reaction { .. } | Input::Edit { .. } | Input::Delete { .. } | Input::Typing | Input::OptOut => {
+        Input::Reaction { .. }
+        | Input::Edit { .. }
+        | Input::Delete { .. }
+        | Input::Typing
+        | Input::OptOut => {
             return None;
         }
     })
@@ -204,13 +212,16 @@ fn apply(thread: &mut Thread, action: &Action, shown: Option<Message>) {
     }
     thread.messages.extend(shown);
     thread.opted_out |= matches!(action, Action::OptOut);
-    let (Action::Reaction { message, .. } | Action::Edit { message, .. } | Action::Delete { message }) = action
+    let (Action::Reaction { message, .. } | Action::Edit { message, .. } | Action::Delete { message }) =
+        action
     else {
         return;
     };
     let Some(message) = thread.message_mut(message) else { return };
     match action {
-        Action::Reaction { emoji, .. } => message.reaction = Some(emoji.clone()).filter(|own| !own.is_empty()),
+        Action::Reaction { emoji, .. } => {
+            message.reaction = Some(emoji.clone()).filter(|own| !own.is_empty())
+        }
         Action::Edit { text, .. } => (message.text, message.edits) = (text.clone(), message.edits + 1),
         _ => message.deleted = true,
     }

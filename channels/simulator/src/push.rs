@@ -65,7 +65,9 @@ impl Simulator {
         let key = pem(P256_KEY.to_pkcs8v1().expect("a PKCS #8 key").as_ref());
         match service {
             Push::Web => {
-                format!("[push.web]\nkey = {key:?}\nsubject = \"mailto:ops@example.com\"\nhosts = [\"{host}\"]\n")
+                format!(
+                    "[push.web]\nkey = {key:?}\nsubject = \"mailto:ops@example.com\"\nhosts = [\"{host}\"]\n"
+                )
             }
             Push::Fcm => {
                 let der = AsDer::<Pkcs8V1Der<'_>>::as_der(&*RSA_KEY).expect("a PKCS #8 key");
@@ -80,7 +82,10 @@ impl Simulator {
                  topic = \"{APNS_TOPIC}\"\napi_url = \"{url}/push/apns\"\n"
             ),
             Push::Custom => {
-                format!("[push.custom]\nurl = \"{url}/push/custom\"\nsecret = \"{}\"\n", crypto::standard_secret())
+                format!(
+                    "[push.custom]\nurl = \"{url}/push/custom\"\nsecret = \"{}\"\n",
+                    crypto::standard_secret()
+                )
             }
         }
     }
@@ -209,8 +214,10 @@ fn decrypt(device: &DeviceState, body: &[u8]) -> Option<Value> {
     let (salt, sender, record) = (body.get(..16)?, body.get(21..86)?, body.get(86..)?);
     let peer = agreement::UnparsedPublicKey::new(&agreement::ECDH_P256, sender);
     let shared = agreement::agree(&device.key, peer, (), |secret| Ok(secret.to_vec())).ok()?;
-    let hkdf = |salt: &[u8], key: &[u8], info: &[u8]| hmac_sha256(&hmac_sha256(salt, key), [info, &[1]].concat());
-    let material = hkdf(BROWSER_AUTH, &shared, &[&b"WebPush: info\0"[..], &device.public_key, sender].concat());
+    let hkdf =
+        |salt: &[u8], key: &[u8], info: &[u8]| hmac_sha256(&hmac_sha256(salt, key), [info, &[1]].concat());
+    let material =
+        hkdf(BROWSER_AUTH, &shared, &[&b"WebPush: info\0"[..], &device.public_key, sender].concat());
     let key = hkdf(salt, &material, b"Content-Encoding: aes128gcm\0");
     let nonce = hkdf(salt, &material, b"Content-Encoding: nonce\0");
     let key = aead::LessSafeKey::new(aead::UnboundKey::new(&aead::AES_128_GCM, &key[..16]).ok()?);
@@ -235,7 +242,10 @@ fn issue_token(world: &mut World, request: &Request) -> Response {
         world.note_rejection("push", "invalid assertion for an FCM token");
         return respond(400, json!({"error": "invalid_grant"}));
     }
-    respond(200, json!({"access_token": world.token(Target::Push), "expires_in": 3_599, "token_type": "Bearer"}))
+    respond(
+        200,
+        json!({"access_token": world.token(Target::Push), "expires_in": 3_599, "token_type": "Bearer"}),
+    )
 }
 
 fn error(service: Push, failure: &Failure) -> Response {

@@ -94,7 +94,8 @@ async fn send(
         submission.message.file = Some(fetch(simulator, url, name).await?);
     }
     let failure = submission.failure.or(injected);
-    let (response, receipts) = accept(&mut simulator.world(), kind, submission.number, submission.message, failure);
+    let (response, receipts) =
+        accept(&mut simulator.world(), kind, submission.number, submission.message, failure);
     let simulator = simulator.clone();
     tokio::spawn(async move {
         for receipt in receipts {
@@ -124,7 +125,8 @@ fn accept(
         (None, Some(_)) => vec![Ok(Status::Delivered), Ok(Status::Sent)],
         (None, None) => vec![Ok(Status::Sent), Ok(Status::Delivered)],
     };
-    let receipts = stages.into_iter().filter_map(|stage| kind.receipt(thread, &message, stage, &url)).collect();
+    let receipts =
+        stages.into_iter().filter_map(|stage| kind.receipt(thread, &message, stage, &url)).collect();
     let response = kind.provider().accepted(thread, &message);
     (thread.replies, thread.typing_until) = (thread.replies + 1, 0);
     thread.messages.push(message);

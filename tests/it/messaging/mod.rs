@@ -1,1 +1,4 @@
 //! Messaging channels, event webhooks and push, against the provider simulator and local receivers.
+
+mod channels;
+mod support;

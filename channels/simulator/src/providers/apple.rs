@@ -29,7 +29,9 @@ pub(super) struct Apple;
 impl Provider for Apple {
     fn settings(&self, api_url: &str) -> String {
         let secret = crypto::base64(SECRET);
-        format!("api_url = \"{api_url}\"\nmsp_id = \"{MSP}\"\nbusiness_id = \"{BUSINESS}\"\nsecret = \"{secret}\"\n")
+        format!(
+            "api_url = \"{api_url}\"\nmsp_id = \"{MSP}\"\nbusiness_id = \"{BUSINESS}\"\nsecret = \"{secret}\"\n"
+        )
     }
 
     fn addresses(&self, number: u32) -> Vec<String> {
@@ -60,7 +62,9 @@ impl Provider for Apple {
             Input::Typing => json!({"type": "typing_start"}),
             Input::Unknown => json!({"type": "hologram"}),
             Input::OptOut => json!({"type": "close"}),
-            Input::Location { .. } | Input::Edit { .. } | Input::Delete { .. } | Input::Echo { .. } => return None,
+            Input::Location { .. } | Input::Edit { .. } | Input::Delete { .. } | Input::Echo { .. } => {
+                return None;
+            }
         };
         (message["v"], message["id"], message["locale"]) = (json!(1), json!(event.id), json!("en_US"));
         (message["sourceId"], message["destinationId"]) = (json!(event.thread.address), json!(BUSINESS));
@@ -88,14 +92,16 @@ impl Provider for Apple {
 
     fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
         let segments = request.segments();
-        let (api_url, path) = (world.api_url(Kind::Apple), segments.strip_prefix(&["v1"]).unwrap_or(&segments));
+        let (api_url, path) =
+            (world.api_url(Kind::Apple), segments.strip_prefix(&["v1"]).unwrap_or(&segments));
         if path.first() != Some(&"content") {
             authenticate(request)?;
         }
         match (request.method.as_str(), path) {
             ("POST", ["message"]) => send(world, request),
             ("GET", ["preUpload"]) => {
-                let has_size = ["size", "mmcs-size"].iter().any(|name| request.header(name).parse::<u64>().is_ok());
+                let has_size =
+                    ["size", "mmcs-size"].iter().any(|name| request.header(name).parse::<u64>().is_ok());
                 require(has_size, "the size header is required")?;
                 let id = world.store_file("", "", Bytes::new()).id;
                 let (upload, url) = (format!("{api_url}/content/{id}"), format!("{api_url}/mmcs/{id}"));
@@ -106,12 +112,23 @@ impl Provider for Apple {
                 ok(json!({"singleFile": {"fileChecksum": crypto::base64(id), "size": request.body.len()}}))
             }
             ("GET", ["preDownload"]) => {
-                let id = stored_at(world, request.header("url"), request.header("owner"), request.header("signature"))?.id;
+                let id = stored_at(
+                    world,
+                    request.header("url"),
+                    request.header("owner"),
+                    request.header("signature"),
+                )?
+                .id;
                 ok(json!({"download-url": format!("{api_url}/content/{id}")}))
             }
             ("GET", ["content", id]) => {
-                let data = crypto::aes_ctr(&crypto::sha256(id), &stored(world, id)?.data).ok_or(Failure::Unavailable)?;
-                Ok(Reply::Download(File { mime: "application/octet-stream".into(), data: data.into(), ..File::default() }))
+                let data = crypto::aes_ctr(&crypto::sha256(id), &stored(world, id)?.data)
+                    .ok_or(Failure::Unavailable)?;
+                Ok(Reply::Download(File {
+                    mime: "application/octet-stream".into(),
+                    data: data.into(),
+                    ..File::default()
+                }))
             }
             _ => Err(Failure::NotFound),
         }
@@ -154,7 +171,8 @@ fn answer(message: &Message, choice: &Choice) -> Value {
     let index = message.choices.iter().position(|own| own == choice).unwrap_or_default();
     let item = json!({"identifier": choice.payload, "title": choice.title, "order": index});
     if let Some(quick_reply) = data.get_mut("quick-reply") {
-        (quick_reply["selectedIndex"], quick_reply["selectedIdentifier"]) = (json!(index), json!(choice.payload));
+        (quick_reply["selectedIndex"], quick_reply["selectedIdentifier"]) =
+            (json!(index), json!(choice.payload));
     } else if let Some(picker) = data.get_mut("listPicker") {
         picker["sections"] = json!([{"title": "Selected", "items": [item]}]);
     } else {
@@ -182,7 +200,10 @@ fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
         }
         "text" => {
             let (body, attachments) = (text(params, "/body", TEXT)?, list(params, "/attachments", 0..=1)?);
-            require(body.matches(PLACEHOLDER).count() == attachments.len(), "body needs U+FFFC per attachment")?;
+            require(
+                body.matches(PLACEHOLDER).count() == attachments.len(),
+                "body needs U+FFFC per attachment",
+            )?;
             message.add_line(body.replace(PLACEHOLDER, "").trim());
             message.file = attachments.first().map(|attachment| decrypt(world, attachment)).transpose()?;
         }

@@ -21,8 +21,12 @@ pub(super) struct Messenger {
 
 pub(super) static MESSENGER: Messenger =
     Messenger { kind: Kind::Messenger, object: "page", account_key: "page_id", account: "106000000000000" };
-pub(super) static INSTAGRAM: Messenger =
-    Messenger { kind: Kind::Instagram, object: "instagram", account_key: "account_id", account: "17841400000000000" };
+pub(super) static INSTAGRAM: Messenger = Messenger {
+    kind: Kind::Instagram,
+    object: "instagram",
+    account_key: "account_id",
+    account: "17841400000000000",
+};
 
 impl Provider for Messenger {
     fn settings(&self, api_url: &str) -> String {
@@ -56,10 +60,13 @@ impl Provider for Messenger {
                 let payload = json!({"coordinates": {"lat": latitude, "long": longitude}});
                 ("message", json!({"attachments": [{"type": "location", "title": name, "payload": payload}]}))
             }
-            Input::Reaction { message, emoji: "" } => ("reaction", json!({"mid": message.id, "action": "unreact"})),
-            Input::Reaction { message, emoji } => {
-                ("reaction", json!({"mid": message.id, "action": "react", "reaction": "other", "emoji": emoji}))
+            Input::Reaction { message, emoji: "" } => {
+                ("reaction", json!({"mid": message.id, "action": "unreact"}))
             }
+            Input::Reaction { message, emoji } => (
+                "reaction",
+                json!({"mid": message.id, "action": "react", "reaction": "other", "emoji": emoji}),
+            ),
             Input::Edit { message, text } if !self.is_instagram() => {
                 ("message_edit", json!({"mid": message.id, "text": text, "num_edit": message.edits + 1}))
             }
@@ -67,7 +74,9 @@ impl Provider for Messenger {
             Input::Tap { message, choice } if message.request["message"]["quick_replies"].is_array() => {
                 ("message", json!({"text": choice.title, "quick_reply": {"payload": choice.payload}}))
             }
-            Input::Tap { choice, .. } => ("postback", json!({"title": choice.title, "payload": choice.payload})),
+            Input::Tap { choice, .. } => {
+                ("postback", json!({"title": choice.title, "payload": choice.payload}))
+            }
             Input::Unknown => ("message", json!({"attachments": [{"type": "hologram", "payload": {}}]})),
             Input::Echo { text } => ("message", json!({"is_echo": true, "text": text})),
             Input::Location { .. } | Input::Edit { .. } | Input::Typing | Input::OptOut => return None,
@@ -81,7 +90,9 @@ impl Provider for Messenger {
     fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
         let (field, content) = match (stage.ok()?, self.is_instagram()) {
             (Status::Sent, _) => ("message", self.echo(message)),
-            (Status::Delivered, false) => ("delivery", json!({"mids": [message.id], "watermark": message.time})),
+            (Status::Delivered, false) => {
+                ("delivery", json!({"mids": [message.id], "watermark": message.time}))
+            }
             (Status::Read, false) => ("read", json!({"watermark": now()})),
             (Status::Read, true) => ("read", json!({"mid": message.id})),
             (Status::Delivered, true) | (Status::Failed, _) => return None,
@@ -108,11 +119,13 @@ impl Provider for Messenger {
             ("POST", ["messages"]) => self.send(world, request),
             ("POST", ["message_attachments"]) => {
                 let upload = request.upload("filedata")?;
-                ok(json!({"attachment_id": world.store_file(&upload.name, &upload.mime, upload.data.clone()).id}))
+                ok(
+                    json!({"attachment_id": world.store_file(&upload.name, &upload.mime, upload.data.clone()).id}),
+                )
             }
-            ("GET", []) => {
-                ok(json!({"id": self.account, "user_id": self.account, "name": "Demo shop", "username": "demo"}))
-            }
+            ("GET", []) => ok(
+                json!({"id": self.account, "user_id": self.account, "name": "Demo shop", "username": "demo"}),
+            ),
             ("GET", ["subscribed_apps"]) => ok(json!({"data": [{"id": meta::APP_ID.to_string()}]})),
             ("POST", ["subscribed_apps"]) => ok(json!({"success": true})),
             _ => Err(Failure::NotFound),
@@ -144,7 +157,8 @@ impl Messenger {
 
     fn envelope(&self, thread: &Thread, time: i64, field: &str, content: Value) -> String {
         let (customer, business) = (json!({"id": thread.address}), json!({"id": self.account}));
-        let (sender, recipient) = if content["is_echo"] == true { (business, customer) } else { (customer, business) };
+        let (sender, recipient) =
+            if content["is_echo"] == true { (business, customer) } else { (customer, business) };
         let event = json!({"sender": sender, "recipient": recipient, "timestamp": time, field: content});
         let entry = json!({"id": self.account, "time": now(), "messaging": [event]});
         meta::encode(&json!({"object": self.object, "entry": [entry]}))
@@ -166,7 +180,8 @@ impl Messenger {
 
     fn send(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
         let (params, sent) = (&request.params, &request.params["message"]);
-        let thread = world.thread_at(self.kind, &scalar(&params["recipient"]["id"])).ok_or(Failure::Unreachable)?;
+        let thread =
+            world.thread_at(self.kind, &scalar(&params["recipient"]["id"])).ok_or(Failure::Unreachable)?;
         if let Some(action) = params["sender_action"].as_str() {
             require(sent.is_null(), "sender_action must be sent without a message")?;
             show_typing(thread, action == "typing_on");
@@ -174,7 +189,10 @@ impl Messenger {
         }
         let is_tagged = params["tag"] == "HUMAN_AGENT";
         let has_type = params["messaging_type"] == if is_tagged { "MESSAGE_TAG" } else { "RESPONSE" };
-        require(has_type || self.is_instagram(), "messaging_type must be RESPONSE, or MESSAGE_TAG with a tag")?;
+        require(
+            has_type || self.is_instagram(),
+            "messaging_type must be RESPONSE, or MESSAGE_TAG with a tag",
+        )?;
         let mut submission = Submission::new(thread, request);
         if !thread.wrote_within(if is_tagged { 7 * 24 } else { 24 }) {
             submission.failure = Some(Failure::WindowClosed);
@@ -186,7 +204,10 @@ impl Messenger {
             attachment(world, request, &mut submission)?;
         } else {
             submission.message.add_line(text(sent, "/text", 2_000)?);
-            require(!self.is_instagram() || submission.message.text.len() <= 1_000, "text exceeds 1,000 bytes")?;
+            require(
+                !self.is_instagram() || submission.message.text.len() <= 1_000,
+                "text exceeds 1,000 bytes",
+            )?;
         }
         for reply in list(sent, "/quick_replies", 0..=13)? {
             require(reply["content_type"] == "text", "a quick reply's content_type must be text")?;

@@ -22,7 +22,8 @@ pub(super) fn encode(body: &Value) -> String {
         match character {
             '/' => encoded.push_str("\\/"),
             ..='\x7f' => encoded.push(character),
-            _ => encoded.extend(character.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}"))),
+            _ => encoded
+                .extend(character.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}"))),
         }
     }
     encoded
@@ -39,7 +40,8 @@ pub(super) fn authenticate(request: &Request) -> Result<(), Failure> {
 
 /// The path without the API version.
 pub(super) fn path(request: &Request) -> Vec<&str> {
-    let is_version = |segment: &&str| segment.strip_prefix('v').is_some_and(|rest| rest.parse::<f32>().is_ok());
+    let is_version =
+        |segment: &&str| segment.strip_prefix('v').is_some_and(|rest| rest.parse::<f32>().is_ok());
     request.segments().into_iter().skip_while(is_version).collect()
 }
 

@@ -158,8 +158,10 @@ pub(crate) fn features(kind: Kind) -> Vec<&'static str> {
         ("echo", Input::Echo { text: "" }),
         ("opt_out", Input::OptOut),
     ];
-    let supported = inputs.iter().filter(|(_, input)| kind.provider().inbound(&event, input).is_some());
-    supported.map(|(name, _)| *name).collect()
+    let body = |input: &Input<'_>| kind.provider().inbound(&event, input);
+    let supported = inputs.iter().filter(|(_, input)| body(input).is_some()).map(|(name, _)| *name);
+    let quotes = !matches!(kind, Kind::Twilio | Kind::Apple | Kind::WeChat | Kind::X);
+    supported.chain(quotes.then_some("reply")).collect()
 }
 
 fn ok(body: Value) -> Result<Reply, Failure> {

@@ -32,13 +32,13 @@ impl Provider for Open {
     }
 
     fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
-        let content = |kind: &str, field: &str, item: Value| {
-            json!({"type": "Structured", "content": [{"contentType": kind, field: item}]})
-        };
+        let content = |kind: &str, field: &str, item: Value| json!({"type": "Structured", "content": [{"contentType": kind, field: item}]});
         let notice = |item: Value| json!({"type": "Event", "events": [item]});
         let mut body = match input {
             Input::Text { text, quoted: None } => json!({"type": "Text", "text": text}),
-            Input::Text { text, quoted: Some(quoted) } => json!({"type": "Text", "text": text, "replyTo": quoted.id}),
+            Input::Text { text, quoted: Some(quoted) } => {
+                json!({"type": "Text", "text": text, "replyTo": quoted.id})
+            }
             Input::File { file, caption, voice } => {
                 let kind = match media_class(file, "") {
                     _ if *voice => "Voice",
@@ -48,23 +48,30 @@ impl Provider for Open {
                     _ => "File",
                 };
                 let url = format!("{}/files/{}", event.api_url, file.id);
-                let attachment = json!({"url": url, "mime": file.mime, "filename": file.name, "mediaType": kind});
+                let attachment =
+                    json!({"url": url, "mime": file.mime, "filename": file.name, "mediaType": kind});
                 json!({"type": "Text", "text": caption, "content": [{"contentType": "Attachment", "attachment": attachment}]})
             }
-            Input::Location { latitude, longitude, name } => {
-                content("Location", "location", json!({"latitude": latitude, "longitude": longitude, "text": name}))
-            }
+            Input::Location { latitude, longitude, name } => content(
+                "Location",
+                "location",
+                json!({"latitude": latitude, "longitude": longitude, "text": name}),
+            ),
             Input::Reaction { message, emoji } => {
                 content("Reaction", "reaction", json!({"messageId": message.id, "emoji": emoji}))
             }
-            Input::Tap { choice, .. } => {
-                content("ButtonResponse", "buttonResponse", json!({"payload": choice.payload, "text": choice.title}))
-            }
+            Input::Tap { choice, .. } => content(
+                "ButtonResponse",
+                "buttonResponse",
+                json!({"payload": choice.payload, "text": choice.title}),
+            ),
             Input::Unknown => content("Hologram", "hologram", json!({})),
             Input::Edit { message, text } => {
                 notice(json!({"eventType": "Edit", "edit": {"messageId": message.id, "text": text}}))
             }
-            Input::Delete { message } => notice(json!({"eventType": "Delete", "delete": {"messageId": message.id}})),
+            Input::Delete { message } => {
+                notice(json!({"eventType": "Delete", "delete": {"messageId": message.id}}))
+            }
             Input::Typing => notice(json!({"eventType": "Typing", "typing": {"type": "On"}})),
             Input::OptOut => notice(json!({"eventType": "OptOut"})),
             Input::Echo { text } => json!({"type": "Text", "text": text, "direction": "Outbound"}),
@@ -146,7 +153,8 @@ fn read_item(item: &Value, submission: &mut Submission) -> Result<(), Failure> {
     let message = &mut submission.message;
     match text(item, "/contentType", 32)? {
         "Attachment" => {
-            let (url, name) = (text(item, "/attachment/url", TEXT)?, text(item, "/attachment/filename", TEXT)?);
+            let (url, name) =
+                (text(item, "/attachment/url", TEXT)?, text(item, "/attachment/filename", TEXT)?);
             submission.link = Some((url.to_owned(), name.to_owned()));
         }
         "QuickReply" => message.choices.push(choice(&item["quickReply"], "/text")?),

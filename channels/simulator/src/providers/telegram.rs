@@ -58,23 +58,32 @@ impl Provider for Telegram {
                     Vec::from_iter((!emoji.is_empty()).then(|| json!({"type": "emoji", "emoji": emoji})))
                 };
                 let old = reactions(message.reaction.as_deref().unwrap_or_default());
-                return update("message_reaction", json!({
-                    "chat": chat, "message_id": number(&message.id), "user": user, "date": date,
-                    "old_reaction": old, "new_reaction": reactions(emoji),
-                }));
+                return update(
+                    "message_reaction",
+                    json!({
+                        "chat": chat, "message_id": number(&message.id), "user": user, "date": date,
+                        "old_reaction": old, "new_reaction": reactions(emoji),
+                    }),
+                );
             }
             Input::Tap { message, choice } => {
-                return update("callback_query", json!({
-                    "id": event.serial.to_string(), "from": user, "message": describe(thread, message),
-                    "chat_instance": thread.address, "data": choice.payload,
-                }));
+                return update(
+                    "callback_query",
+                    json!({
+                        "id": event.serial.to_string(), "from": user, "message": describe(thread, message),
+                        "chat_instance": thread.address, "data": choice.payload,
+                    }),
+                );
             }
             Input::OptOut => {
-                return update("my_chat_member", json!({
-                    "chat": chat, "from": user, "date": date,
-                    "old_chat_member": {"user": bot(), "status": "member"},
-                    "new_chat_member": {"user": bot(), "status": "kicked", "until_date": 0},
-                }));
+                return update(
+                    "my_chat_member",
+                    json!({
+                        "chat": chat, "from": user, "date": date,
+                        "old_chat_member": {"user": bot(), "status": "member"},
+                        "new_chat_member": {"user": bot(), "status": "kicked", "until_date": 0},
+                    }),
+                );
             }
             Input::Delete { .. } | Input::Typing | Input::Echo { .. } => return None,
         }
@@ -82,7 +91,8 @@ impl Provider for Telegram {
     }
 
     fn sign(&self, world: &World, webhook: &Webhook) -> Signed {
-        let secret = world.telegram_webhook.as_ref().map_or_else(default_secret, |(secret, _)| secret.clone());
+        let secret =
+            world.telegram_webhook.as_ref().map_or_else(default_secret, |(secret, _)| secret.clone());
         let secret = String::from_utf8_lossy(&webhook.key(secret)).into_owned();
         webhook.json_with("x-telegram-bot-api-secret-token", secret)
     }
@@ -127,7 +137,7 @@ impl Provider for Telegram {
 
 /// The secret that Holdfast registers for this token, so that a test needs no `setWebhook` call.
 fn default_secret() -> String {
-    crypto::hex(crypto::hmac_sha256(TOKEN.as_bytes(), "TELEGRAM"))
+    crypto::hex(crypto::hmac_sha256(TOKEN.as_bytes(), "holdfast webhook secret"))
 }
 
 fn chat_id(number: u32) -> u64 {
@@ -167,7 +177,8 @@ fn attach(message: &mut Value, file: &File, caption: &str, voice: bool) {
     if media_class(file, "document") == "image" {
         (media["width"], media["height"]) = (json!(800), json!(600));
         // Only the largest size can be downloaded, so an adapter that picks the thumbnail fails.
-        let thumbnail = json!({"file_id": "0", "file_unique_id": "0", "file_size": 1, "width": 90, "height": 68});
+        let thumbnail =
+            json!({"file_id": "0", "file_unique_id": "0", "file_size": 1, "width": 90, "height": 68});
         message["photo"] = json!([thumbnail, media]);
     } else if voice {
         (media["mime_type"], media["duration"]) = (json!(file.mime), json!(1));
@@ -207,7 +218,8 @@ fn call(world: &mut World, method: &str, request: &Request) -> Result<Reply, Fai
             json!(true)
         }
         "answerCallbackQuery" => json!(true),
-        "sendMessage" | "sendPhoto" | "sendDocument" | "sendAudio" | "sendVideo" | "sendVoice" | "sendAnimation" => {
+        "sendMessage" | "sendPhoto" | "sendDocument" | "sendAudio" | "sendVideo" | "sendVoice"
+        | "sendAnimation" => {
             return send(world, &method["send".len()..].to_lowercase(), request);
         }
         _ => return Err(Failure::NotFound),

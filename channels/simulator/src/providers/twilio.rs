@@ -107,10 +107,13 @@ impl Provider for Twilio {
     }
 
     fn accepted(&self, thread: &Thread, message: &Message) -> Response {
-        respond(201, json!({
-            "sid": message.id, "account_sid": ACCOUNT, "from": NUMBER, "to": thread.address, "body": message.text,
-            "status": "queued", "num_segments": "1", "error_code": Value::Null,
-        }))
+        respond(
+            201,
+            json!({
+                "sid": message.id, "account_sid": ACCOUNT, "from": NUMBER, "to": thread.address, "body": message.text,
+                "status": "queued", "num_segments": "1", "error_code": Value::Null,
+            }),
+        )
     }
 
     fn error(&self, failure: &Failure) -> Response {
@@ -139,11 +142,17 @@ pub(super) fn callback_url(message: &Message) -> Option<&str> {
 fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
     let params = &request.params;
     require(!request.header("content-type").contains("json"), "the body must be a form")?;
-    require(params["From"] == NUMBER || params["MessagingServiceSid"].is_string(), "From is not your number")?;
+    require(
+        params["From"] == NUMBER || params["MessagingServiceSid"].is_string(),
+        "From is not your number",
+    )?;
     let thread = world.thread_at(Kind::Twilio, text(params, "/To", 32)?).ok_or(Failure::Unreachable)?;
     let mut submission = Submission::new(thread, request);
     submission.message.add_line(optional(params, "/Body", 1_600)?);
     submission.link = params["MediaUrl"].as_str().map(|url| (url.to_owned(), String::new()));
-    require(submission.link.is_some() || !submission.message.text.is_empty(), "Body or MediaUrl is required")?;
+    require(
+        submission.link.is_some() || !submission.message.text.is_empty(),
+        "Body or MediaUrl is required",
+    )?;
     Ok(Reply::Send(submission))
 }

@@ -47,13 +47,16 @@ impl Provider for WeChat {
             Input::Tap { choice, .. } => {
                 ("text", element("Content", &choice.title) + &element("bizmsgmenuid", &choice.payload))
             }
-            Input::File { file, voice: true, .. } => ("voice", element("MediaId", &file.id) + &element("Format", "amr")),
+            Input::File { file, voice: true, .. } => {
+                ("voice", element("MediaId", &file.id) + &element("Format", "amr"))
+            }
             Input::File { file, .. } => {
                 let kind = Some(media_class(file, "")).filter(|class| ["image", "video"].contains(class))?;
                 (kind, element("MediaId", &file.id))
             }
             Input::Location { latitude, longitude, name } => {
-                let place = format!("<Location_X>{latitude}</Location_X><Location_Y>{longitude}</Location_Y>");
+                let place =
+                    format!("<Location_X>{latitude}</Location_X><Location_Y>{longitude}</Location_Y>");
                 ("location", place + "<Scale>15</Scale>" + &element("Label", name))
             }
             Input::Unknown => ("hologram", String::new()),
@@ -101,7 +104,10 @@ impl Provider for WeChat {
             ("POST", "cgi-bin/media/upload") => {
                 let (upload, kind) = (request.upload("media")?, request.query("type"));
                 require(["image", "voice", "video", "thumb"].contains(&kind), "invalid media type")?;
-                require(upload.data.len() <= if kind == "voice" { 2 << 20 } else { 10 << 20 }, "invalid media size")?;
+                require(
+                    upload.data.len() <= if kind == "voice" { 2 << 20 } else { 10 << 20 },
+                    "invalid media size",
+                )?;
                 let id = world.store_file(&upload.name, &upload.mime, upload.data.clone()).id;
                 ok(json!({"type": kind, "media_id": id, "created_at": now() / 1_000}))
             }
@@ -167,7 +173,9 @@ fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
             message.add_line(optional(params, "/msgmenu/head_content", TEXT_BYTES)?);
             message.add_line(optional(params, "/msgmenu/tail_content", TEXT_BYTES)?);
             for item in list(params, "/msgmenu/list", 1..=50)? {
-                message.choices.push(Choice::new(text(item, "/content", TEXT_BYTES)?, text(item, "/id", 200)?));
+                message
+                    .choices
+                    .push(Choice::new(text(item, "/content", TEXT_BYTES)?, text(item, "/id", 200)?));
             }
         }
         "news" => {

@@ -48,14 +48,16 @@ impl Provider for WhatsApp {
 
     fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
         let timestamp = (now() / 1_000).to_string();
-        let mut status = json!({"id": message.id, "status": stage.unwrap_or(Status::Failed), "timestamp": timestamp});
+        let mut status =
+            json!({"id": message.id, "status": stage.unwrap_or(Status::Failed), "timestamp": timestamp});
         identify(&mut status, thread, ("recipient_id", "recipient_user_id"));
         if let Some(data) = message.request.get("biz_opaque_callback_data") {
             status["biz_opaque_callback_data"] = data.clone();
         }
         if let Err(failure) = stage {
             let detail = failure.detail();
-            status["errors"] = json!([{"code": code(failure), "title": detail, "error_data": {"details": detail}}]);
+            status["errors"] =
+                json!([{"code": code(failure), "title": detail, "error_data": {"details": detail}}]);
         }
         Some(envelope("messages", json!({"contacts": [contact(thread)], "statuses": [status]})))
     }
@@ -67,12 +69,14 @@ impl Provider for WhatsApp {
     fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
         meta::authenticate(request)?;
         match (request.method.as_str(), &meta::path(request)[..]) {
-            ("POST", [NUMBER_ID, "messages"]) if request.params["status"] == "read" => mark_read(world, request),
+            ("POST", [NUMBER_ID, "messages"]) if request.params["status"] == "read" => {
+                mark_read(world, request)
+            }
             ("POST", [NUMBER_ID, "messages"]) => send(world, request),
             ("POST", [NUMBER_ID, "media"]) => upload(world, request),
-            ("GET", [NUMBER_ID]) => {
-                ok(json!({"id": NUMBER_ID, "display_phone_number": DISPLAY_NUMBER, "verified_name": "Demo shop"}))
-            }
+            ("GET", [NUMBER_ID]) => ok(
+                json!({"id": NUMBER_ID, "display_phone_number": DISPLAY_NUMBER, "verified_name": "Demo shop"}),
+            ),
             ("GET", [ACCOUNT, "message_templates"]) => ok(json!({"data": [{
                 "id": "1", "name": "follow_up", "language": "en", "status": "APPROVED", "category": "UTILITY",
                 "components": [{"type": "BODY", "text": "Hello {{1}}, we have news about your request."}],
@@ -148,7 +152,8 @@ fn content(input: &Input<'_>) -> Option<(&'static str, Value)> {
         }
         Input::Delete { message } => ("revoke", json!({"original_message_id": message.id})),
         Input::Tap { message, choice } => {
-            let kind = if message.request["interactive"]["type"] == "list" { "list_reply" } else { "button_reply" };
+            let kind =
+                if message.request["interactive"]["type"] == "list" { "list_reply" } else { "button_reply" };
             ("interactive", json!({"type": kind, kind: {"id": choice.payload, "title": choice.title}}))
         }
         Input::Unknown => ("hologram", json!({"id": "1"})),
@@ -159,7 +164,8 @@ fn content(input: &Input<'_>) -> Option<(&'static str, Value)> {
 fn media(file: &File, caption: &str, voice: bool) -> (&'static str, Value) {
     let kind = media_class(file, "document");
     let mime = if voice { "audio/ogg; codecs=opus" } else { &file.mime };
-    let mut media = json!({"id": file.id, "mime_type": mime, "sha256": crypto::base64(crypto::sha256(&file.data))});
+    let mut media =
+        json!({"id": file.id, "mime_type": mime, "sha256": crypto::base64(crypto::sha256(&file.data))});
     match kind {
         "audio" => media["voice"] = json!(voice),
         "document" => media["filename"] = json!(file.name),

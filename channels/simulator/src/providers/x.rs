@@ -69,7 +69,8 @@ impl Provider for X {
             Some(file) => with_photo(&message.text, file, MEDIA_LINK),
             None => json!({"text": message.text}),
         };
-        (stage == Ok(Status::Sent)).then(|| direct_message("dm.sent", thread, (&message.id, message.time), data))
+        (stage == Ok(Status::Sent))
+            .then(|| direct_message("dm.sent", thread, (&message.id, message.time), data))
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
@@ -84,7 +85,9 @@ impl Provider for X {
             ("POST", ["2", "media", "upload"]) => {
                 require_category(request)?;
                 let upload = request.upload("media")?;
-                ok(json!({"data": {"id": world.store_file(&upload.name, &upload.mime, upload.data.clone()).id}}))
+                ok(
+                    json!({"data": {"id": world.store_file(&upload.name, &upload.mime, upload.data.clone()).id}}),
+                )
             }
             ("POST", ["2", "media", "upload", "initialize"]) => {
                 require_category(request)?;
@@ -96,8 +99,12 @@ impl Provider for X {
                 file.data = [&file.data[..], &request.upload("media")?.data].concat().into();
                 ok(json!({"data": {}}))
             }
-            ("POST", ["2", "media", "upload", id, "finalize"]) => ok(json!({"data": {"id": stored(world, id)?.id}})),
-            ("GET", ["2", "users", "me"]) => ok(json!({"data": {"id": USER, "name": "Demo shop", "username": "demo"}})),
+            ("POST", ["2", "media", "upload", id, "finalize"]) => {
+                ok(json!({"data": {"id": stored(world, id)?.id}}))
+            }
+            ("GET", ["2", "users", "me"]) => {
+                ok(json!({"data": {"id": USER, "name": "Demo shop", "username": "demo"}}))
+            }
             ("GET", ["ton", id]) => stored(world, id).map(Reply::Download),
             _ => Err(Failure::NotFound),
         }
@@ -117,7 +124,8 @@ impl Provider for X {
             Failure::Unavailable => (503, "Service Unavailable"),
             Failure::Invalid(_) | Failure::WindowClosed | Failure::QuotaExceeded => (400, "Invalid Request"),
         };
-        let problem = json!({"title": title, "detail": failure.detail(), "status": status, "type": "about:blank"});
+        let problem =
+            json!({"title": title, "detail": failure.detail(), "status": status, "type": "about:blank"});
         with_header(respond(status, problem), "x-rate-limit-reset", &(now() / 1_000 + 1).to_string())
     }
 }
@@ -180,7 +188,8 @@ fn require_category(request: &Request) -> Result<(), Failure> {
 
 fn send(world: &mut World, user: &str, request: &Request) -> Result<Reply, Failure> {
     let params = &request.params;
-    let mut submission = Submission::new(world.thread_at(Kind::X, user).ok_or(Failure::Unreachable)?, request);
+    let mut submission =
+        Submission::new(world.thread_at(Kind::X, user).ok_or(Failure::Unreachable)?, request);
     let message = &mut submission.message;
     message.add_line(optional(params, "/text", 10_000)?);
     if let [attachment] = list(params, "/attachments", 0..=1)? {
