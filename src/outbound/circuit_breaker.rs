@@ -1,4 +1,4 @@
-//! Stops sending to a bot that keeps failing, so that customers are handed over without waiting for it.
+//! Stops sending to a bot or a delivery destination that keeps failing, so that nothing waits for it.
 
 use std::time::Duration;
 

@@ -4,6 +4,7 @@
 
 pub mod bots;
 mod circuit_breaker;
+mod delivery;
 mod email;
 mod failure;
 mod http;
@@ -25,6 +26,7 @@ use self::retry::Destination;
 use crate::metrics;
 use crate::runtime::Runtime;
 use crate::session::outbound::OutboundRequest;
+use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use crate::shard::api::outbound::{Answer, OutboundPort, Request};
 use crate::store::rows::Pending;
 
@@ -42,6 +44,7 @@ struct Shared {
     runtime: Arc<dyn Runtime>,
     client: LazyClient,
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
+    deliveries: delivery::Destinations,
     aws_credentials: bots::lex::EnvironmentCredentials,
     smtp_token: email::oauth::TokenCache,
 }
@@ -68,6 +71,7 @@ impl Outbound {
             runtime,
             client: LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT)),
             destinations: Mutex::default(),
+            deliveries: delivery::Destinations::default(),
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
             smtp_token: email::oauth::TokenCache::default(),
         }))
@@ -78,6 +82,16 @@ impl OutboundPort for Outbound {
     fn ask(&self, request: Request) -> Pending<Answer> {
         let shared = self.0.clone();
         Box::pin(async move { shared.send(&request).await })
+    }
+
+    fn deliver(&self, attempt: Attempt) -> Pending<Outcome> {
+        let shared = self.0.clone();
+        Box::pin(async move { delivery::deliver(&shared, &attempt).await })
+    }
+
+    fn typing(&self, indicator: TypingIndicator) -> Pending<()> {
+        let shared = self.0.clone();
+        Box::pin(async move { delivery::typing(&shared, indicator).await })
     }
 }
 

@@ -7,6 +7,7 @@ use base64::engine::general_purpose::{GeneralPurpose, PAD, STANDARD};
 use super::http::Post;
 use super::{Context, Failure};
 use crate::center::integrations::SigningSecrets;
+use crate::types::Time;
 
 /// Ignores unused bits in the last digit, as the standard's own libraries do.
 const KEY_ENCODING: GeneralPurpose =
@@ -14,7 +15,12 @@ const KEY_ENCODING: GeneralPurpose =
 
 /// Adds the `webhook-id`, `webhook-timestamp` and `webhook-signature` headers.
 pub(super) fn sign(context: &Context<'_>, post: Post, secrets: &SigningSecrets) -> Result<Post, Failure> {
-    let (id, timestamp) = (&context.request.id, context.shared.runtime.now().0 / 1_000);
+    sign_as(&context.request.id, context.shared.runtime.now(), post, secrets)
+}
+
+/// The same for a request with this id that is sent now.
+pub(super) fn sign_as(id: &str, now: Time, post: Post, secrets: &SigningSecrets) -> Result<Post, Failure> {
+    let timestamp = now.0 / 1_000;
     let content = format!("{id}.{timestamp}.{}", post.body);
     let mut signatures = signature(&secrets.current, &content)?;
     if let Some(previous) = &secrets.previous {

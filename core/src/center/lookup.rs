@@ -37,6 +37,12 @@ impl Center {
         all.filter_map(|(name, webhook)| Some((name, webhook.subscription.as_ref()?)))
     }
 
+    /// The events that a webhook receives; `None` if it is unknown or only flows call it.
+    #[must_use]
+    pub fn subscription(&self, name: &str) -> Option<&Subscription> {
+        self.webhooks.get(name).or_else(|| self.suspended.webhooks.get(name))?.subscription.as_ref()
+    }
+
     /// The start of the URLs that providers and customers get.
     #[must_use]
     pub fn public_url(&self) -> Option<&str> {

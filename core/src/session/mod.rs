@@ -44,6 +44,7 @@ pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};
 pub use state::center::park::{ParkStage, Parking};
+pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};
 pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,

@@ -1,7 +1,7 @@
 //! What other modules need to know about each kind of act and event. The matches are exhaustive, so a new
 //! kind does not compile until it has a row here.
 
-use crate::session::event::EventKind;
+use crate::session::event::{DeliveryOutcome, EventKind, ReceiptStatus};
 use crate::session::input::Act;
 use crate::session::sanitize::TextField;
 
@@ -89,7 +89,10 @@ impl EventKind {
             | Self::Parked(_)
             | Self::Unparked(_)
             | Self::TagsChanged(_)
+            | Self::ResendRequested(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
+            Self::DeliveryRecorded(record) => (record.outcome == DeliveryOutcome::Failed, None),
+            Self::DeliveryStatus(receipt) => (receipt.status == ReceiptStatus::Failed, None),
             Self::Message { .. } | Self::MessageEdited(_) => (false, Some(TextField::Message)),
             Self::Notice(_) | Self::AttachmentPending(_) => (false, Some(TextField::Notice)),
             Self::Data { set, .. } => {
@@ -113,9 +116,6 @@ impl EventKind {
             | Self::ConsultEnded(_)
             | Self::DeliveryTargetAdded(_)
             | Self::DeliveryTargetRemoved(_)
-            | Self::DeliveryRecorded(_)
-            | Self::DeliveryStatus(_)
-            | Self::ResendRequested(_)
             | Self::AttachmentFailed(_)
             | Self::Reaction(_)
             | Self::MessageDeleted(_)

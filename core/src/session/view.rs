@@ -26,6 +26,13 @@ pub struct Reader {
 }
 
 impl Reader {
+    /// The reader of an event webhook, which is no party: it sees what an API key sees, or what all customers see.
+    #[must_use]
+    pub const fn of_webhook(for_staff: bool) -> Self {
+        let level = if for_staff { Level::Staff } else { Level::Customer };
+        Self { who: Actor::Integration(String::new()), parties: Vec::new(), level, until: None }
+    }
+
     /// Whether the event is for this reader's eyes.
     #[must_use]
     pub fn may_see(&self, event: &Event) -> bool {

@@ -10,6 +10,7 @@ mod responses;
 mod sessions;
 pub mod sign_in;
 mod threads;
+mod webhooks;
 mod workbins;
 
 use super::ApiState;
@@ -32,6 +33,7 @@ pub fn routes() -> Routes {
         .merge(contacts::routes())
         .merge(records::routes())
         .merge(threads::routes())
+        .merge(webhooks::routes())
         .merge(workbins::routes())
         .merge(responses::routes())
         .merge(super::acts::routes(Surface::Staff))

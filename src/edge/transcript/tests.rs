@@ -150,6 +150,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
+        undelivered: Vec::new(),
         channel: None,
     }
 }

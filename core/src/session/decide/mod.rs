@@ -107,8 +107,9 @@ impl Session {
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
             self.dispatch(&caller, request, rules, now)?
         };
-        // An act on a channel may have given its events their ids itself.
+        // An act on a channel may have given its events their ids itself, and the worker's reports have none.
         if decision.drafts.iter().all(|draft| draft.id.is_none())
+            && !request.id.0.is_empty()
             && let Some(first) = decision.drafts.first_mut()
         {
             first.id = Some(request.id.clone());
@@ -380,6 +381,7 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Adds the consequences, and returns the decision.
     fn finish(mut self) -> Decision {
+        self.add_webhooks_if_created();
         self.settle();
         let Self { drafts, receipt, template_failures, .. } = self;
         Decision { drafts, receipt, template_failures, ..Decision::default() }

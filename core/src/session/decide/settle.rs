@@ -10,7 +10,8 @@ use crate::center::{Monitoring, ServiceText};
 use crate::flow::{self, Command};
 use crate::limits;
 use crate::session::event::{
-    Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Party, StepState, StopWhy,
+    Actor, AfterLeave, CloseWhy, ConcludeWhy, DeliveryRecorded, EventKind, LeaveReason, OfferEnd, Party,
+    StepState, StopWhy,
 };
 use crate::session::{DecisionContext, Phase, Present, Session, Work};
 use crate::types::{Audience, PartyId, Role, Time};
@@ -40,6 +41,8 @@ pub(super) enum Next<'a> {
     /// The same in a flow of one's own.
     Own(custom_flow::Move),
     Wake(WakeMove),
+    /// Too many messages are waiting for the channel, so the newest one fails.
+    Undeliverable(Box<DeliveryRecorded>),
 }
 
 impl Session {
@@ -51,6 +54,7 @@ impl Session {
             Phase::Offline => self.consult_move().map(Next::Consult).or_else(|| self.wind_up(rules)),
         };
         rule.or_else(|| self.watched(rules))
+            .or_else(|| self.excess_message().map(|record| Next::Undeliverable(Box::new(record))))
             .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
     }
 
@@ -168,6 +172,7 @@ impl DecisionBuilder<'_> {
                 Next::Flow(command) => self.perform(command),
                 Next::Own(next) => self.go_on(next),
                 Next::Wake(next) => self.perform_wake(next),
+                Next::Undeliverable(record) => self.record_delivery(*record, None),
             }
         }
     }
@@ -278,6 +283,7 @@ impl Session {
             served: self.served_but(None),
             assigned: self.line.work.is_some(),
             settled: self.line.outbox.is_empty()
+                && (self.phase == Phase::Online || !self.awaits_deliveries())
                 && (self.phase == Phase::Online || !self.awaits_directory(rules)),
         }
     }

@@ -4,7 +4,7 @@
 use super::DecisionBuilder;
 use crate::center::{ServiceText, Timers};
 use crate::limits;
-use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, StopWhy};
+use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd};
 use crate::session::{Decision, DecisionContext, Phase, Presence, Present, Session};
 use crate::types::{Audience, PartyId, Time};
 
@@ -247,7 +247,7 @@ impl DecisionBuilder<'_> {
             // `settle` has done it.
             Due::Settle => {}
             Due::PostMax if self.state.line.work.is_some() => self.conclude_late(),
-            Due::PostMax => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::TooLong }),
+            Due::PostMax => self.stop_at_post_max(),
         }
     }
 

@@ -49,7 +49,8 @@ impl Session {
     #[must_use]
     pub fn effects(&self) -> Vec<PendingEffect> {
         if let Some((_, after)) = self.stopped {
-            return vec![PendingEffect { after, what: Effect::Archive }];
+            let archive = PendingEffect { after, what: Effect::Archive };
+            return if self.awaits_webhooks() { Vec::new() } else { vec![archive] };
         }
         let commands = self.line.outbox.iter().map(|entry| PendingEffect {
             after: entry.seq,

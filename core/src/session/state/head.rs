@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::center::park::Parking;
+use super::messaging::delivery::Undelivered;
 use super::{Phase, Session};
 use crate::codec::{Redacted, Row};
 use crate::types::{AgentId, ContactId, Seq, SessionId, Time};
@@ -90,6 +91,10 @@ pub struct Head {
     #[store(70)]
     #[show]
     pub channel: Option<String>,
+    /// The channels and webhooks to which a delivery has failed.
+    #[store(240)]
+    #[show]
+    pub undelivered: Vec<Undelivered>,
 }
 
 impl Session {
@@ -124,6 +129,7 @@ impl Session {
             thread: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.thread),
             parking: self.park.current.clone(),
             tags: self.tags.names.clone(),
+            undelivered: self.messaging.delivery.undelivered.clone(),
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
         }

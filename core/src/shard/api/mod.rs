@@ -7,6 +7,7 @@ mod agent_summary;
 pub mod capacity;
 pub mod contacts;
 pub mod messages;
+pub mod messaging;
 pub mod nodes;
 pub mod outbound;
 pub mod overview;
@@ -274,6 +275,8 @@ pub struct RecordQuery {
     pub states: Vec<RecordState>,
     /// Contact attributes and their values.
     pub contact: Vec<(String, String)>,
+    /// A channel or webhook to which a delivery has failed.
+    pub undelivered: Option<String>,
     /// The page size, 1 to 500.
     pub limit: usize,
     /// The end of the previous page.
@@ -376,7 +379,9 @@ pub trait SessionRouter: Send + Sync + 'static {
 }
 
 /// The router's additional operations for staff. An edge process has no such router.
-pub trait StaffRouter: SessionRouter + access::Accounts + parking::ParkingLists {
+pub trait StaffRouter:
+    SessionRouter + access::Accounts + parking::ParkingLists + messaging::replay::WebhookReplay
+{
     /// Performs an agent's act and waits until it is published.
     fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {
         let sent = self.send(Request::ChangeAgent { agent, id, act });

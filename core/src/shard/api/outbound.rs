@@ -4,6 +4,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
+use crate::session::event::DeliveryReason;
 use crate::session::input::BotAct;
 use crate::session::outbound::OutboundRequest;
 use crate::store::rows::Pending;
@@ -13,6 +15,16 @@ use crate::types::SessionId;
 pub trait OutboundPort: Send + Sync + 'static {
     /// Sends a request and returns its outcome.
     fn ask(&self, request: Request) -> Pending<Answer>;
+
+    /// Makes one attempt for a delivery target, without retries. By default there is no such destination.
+    fn deliver(&self, _attempt: Attempt) -> Pending<Outcome> {
+        Box::pin(std::future::ready(Outcome::failed(DeliveryReason::Unconfigured)))
+    }
+
+    /// Shows a customer on a channel that somebody is typing, if that is possible at once.
+    fn typing(&self, _indicator: TypingIndicator) -> Pending<()> {
+        Box::pin(std::future::ready(()))
+    }
 }
 
 /// Rejects every request.

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_ownership::{Command, Map};
+use holdfast_ownership::{Command, Map, State};
 
 use crate::limits;
 use crate::runtime::Runtime;
@@ -38,6 +38,13 @@ impl Levels {
     #[must_use]
     pub const fn of(runtime: Arc<dyn Runtime>, map: Arc<dyn OwnershipLog>) -> Self {
         Self { runtime, map: Some(map) }
+    }
+
+    /// The number of nodes that are up; at least 1.
+    #[must_use]
+    pub fn live_nodes(&self) -> u32 {
+        let up = self.map.as_ref().map_or(1, |map| map.view().map.in_state(State::Up).count());
+        u32::try_from(up).unwrap_or(u32::MAX).max(1)
     }
 
     /// Whether every node supports a level, whether or not it has been raised.

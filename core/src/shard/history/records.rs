@@ -6,12 +6,12 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 
 use crate::limits;
-use crate::session::Head;
 use crate::session::event::Actor;
+use crate::session::{Head, Undelivered};
 use crate::shard::api::{Principal, RecordPage, RecordQuery};
 use crate::store::contacts::{ContactReader, Hasher};
-use crate::store::journal::record::{index_key, index_partition, parse_index_key};
-use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
+use crate::store::journal::record::{self, index_key, index_partition, parse_index_key};
+use crate::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use crate::text::normalize::fold;
 use crate::types::{JournalId, SessionId, Time};
 
@@ -32,6 +32,36 @@ pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
         None => clear_list(key, value),
     }));
     names
+}
+
+/// The index of the records with a failed delivery to a channel or webhook.
+fn undelivered_list(name: &str) -> String {
+    format!("undelivered:{name}")
+}
+
+/// A later failure has a higher timestamp than the delete that follows a replay of an earlier one.
+fn failure_timestamp(failure: &Undelivered) -> i64 {
+    i64::try_from(failure.recorded.0.saturating_mul(2)).unwrap_or(i64::MAX - 1)
+}
+
+/// The rows that list a record under the destinations to which a delivery has failed.
+pub fn undelivered_rows(head: &Head) -> impl Iterator<Item = Mutation> {
+    head.undelivered.iter().map(move |failure| {
+        let (list, id) = (undelivered_list(&failure.name), JournalId::Session(head.id));
+        record::index(&list, &month(head.started), head.started, &id, failure_timestamp(failure))
+    })
+}
+
+/// The delete of such a row; `None` if no delivery to this destination has failed.
+#[must_use]
+pub fn clear_undelivered(head: &Head, name: &str) -> Option<Mutation> {
+    let failure = head.undelivered.iter().find(|failure| failure.name == name)?;
+    Some(Mutation::Delete {
+        table: Table::RecordIndex,
+        partition: index_partition(&undelivered_list(name), &month(head.started)),
+        clustering: index_key(head.started, &JournalId::Session(head.id)),
+        timestamp: failure_timestamp(failure) + 1,
+    })
 }
 
 /// The index of an attribute value below level 3.
@@ -66,7 +96,9 @@ pub async fn list(
     now: Time,
 ) -> Result<RecordPage, ReadError> {
     let mut walk = Walk::begin(query, now);
-    if let Some((key, value)) = query.contact.first() {
+    if let Some(name) = &query.undelivered {
+        walk.indexes = vec![undelivered_list(name)];
+    } else if let Some((key, value)) = query.contact.first() {
         walk.indexes = contacts.record_lists(clear_list(key, value), (key, value)).await?;
     }
     let mut page = RecordPage::default();
@@ -108,6 +140,7 @@ pub fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
             .disposition
             .as_ref()
             .is_none_or(|code| head.disposition.as_deref().map(fold) == Some(fold(code)))
+        && query.undelivered.as_ref().is_none_or(|name| head.undelivered.iter().any(|own| own.name == *name))
         && (query.states.is_empty() || query.states.contains(&head.state))
         && query.contact.iter().all(|(key, value)| head.contact.get(key) == Some(value))
 }

@@ -19,6 +19,7 @@ mod frames;
 pub mod local_calls;
 mod owner_search;
 mod remote;
+mod replay;
 mod server;
 pub mod single_node;
 mod staff;

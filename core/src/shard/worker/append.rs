@@ -264,6 +264,9 @@ fn record_metrics(session: &Session, event: &Event) {
         EventKind::ConsultAccepted(_) | EventKind::ConsultEnded(_) => {
             return super::consult_metrics::record(session, &event.what);
         }
+        EventKind::DeliveryRecorded(record) => {
+            return super::effects::delivery::record_delivery_metrics(session, record);
+        }
         EventKind::Parked(_) => return shard.parked.inc(),
         EventKind::Unparked(unparked) => {
             return shard.unparked.with_label_values(&[unparked.why.label()]).inc();

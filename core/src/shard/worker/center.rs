@@ -43,6 +43,7 @@ impl Worker {
     pub(super) fn on_center_changed(&mut self, journals: &mut Journals) {
         let before = std::mem::replace(&mut self.center, self.shared.centers.current());
         self.watch_center();
+        super::effects::delivery::forget_removed_destinations(&before, &self.center);
         for journal in journals.all_open() {
             self.apply_center(journal, &before);
             self.wake(journal);

@@ -109,6 +109,8 @@ enum Completion {
     CenterChanged,
     /// The time to wait for in-flight writes is over.
     StopNow,
+    /// The time to wait for running deliveries is over.
+    DrainOver,
     Listed(Result<Active, ReadError>),
     /// The next journal of the active list may be opened.
     Admitted(Option<RecoveryPermit>),
@@ -120,6 +122,8 @@ enum Completion {
     Archived(JournalId),
     /// An outbound request ended, with or without a response.
     Outbound(Key, OutboundId, Answer),
+    /// An attempt for a delivery target ended.
+    Delivery(Key, Box<effects::delivery::Finished>),
     /// A request to the contact directory ended, with or without a result.
     Identified(Key, Option<Identified>),
 
@@ -192,6 +196,9 @@ pub struct Worker {
     deposed: bool,
     stopping: Option<oneshot::Sender<()>>,
     stop_now: bool,
+    /// Whether the stop still waits for running deliveries.
+    is_draining: bool,
+    pending_gauges: effects::delivery::PendingGauges,
 }
 
 /// The work for one iteration of the loop.
@@ -239,6 +246,8 @@ impl Worker {
             deposed: false,
             stopping: None,
             stop_now: false,
+            is_draining: false,
+            pending_gauges: Default::default(),
         }
     }
 
@@ -289,7 +298,8 @@ impl Worker {
     /// Undecided requests get no response, and are retried at the next owner.
     fn begin_stop(&mut self, journals: &mut Journals, done: oneshot::Sender<()>, within: Duration) {
         self.stopping = Some(done);
-        let late = self.shared.runtime.sleep(within);
+        let draining = self.begin_draining(journals);
+        let late = self.shared.runtime.sleep(within.saturating_add(draining));
         self.wait(async move {
             late.await;
             Completion::StopNow
@@ -332,7 +342,10 @@ impl Worker {
     }
 
     fn is_stopped(&self, journals: &mut Journals) -> bool {
-        self.stopping.is_some() && (self.stop_now || journals.all_open().all(|journal| journal.is_settled()))
+        let is_done = |journal: &mut journal::OpenJournal| {
+            journal.is_settled() && !(self.is_draining && journal.deliveries.has_unrecorded_request())
+        };
+        self.stopping.is_some() && (self.stop_now || journals.all_open().all(is_done))
     }
 
     fn on_message(&mut self, journals: &mut Journals, msg: Msg) {
@@ -364,6 +377,8 @@ impl Worker {
             Completion::Fenced => self.on_fenced(),
             Completion::CenterChanged => self.on_center_changed(journals),
             Completion::StopNow => self.stop_now = true,
+            Completion::DrainOver => self.is_draining = false,
+            Completion::Delivery(key, finished) => self.on_delivery_finished(journals, &key, *finished),
             Completion::Listed(result) => self.on_active_list(result),
             Completion::Admitted(permit) => self.on_admitted(journals, permit),
             Completion::PermitGranted(key, permit) => {

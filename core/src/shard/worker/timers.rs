@@ -89,7 +89,12 @@ impl Worker {
 
     /// Sets the timer to the journal's earliest deadline. A timer that fires too early is harmless.
     pub(super) fn schedule(&mut self, journal: &mut OpenJournal) {
-        let candidates = [self.machine_wake(journal), self.next_resend(journal), self.unload_at(journal)];
+        let candidates = [
+            self.machine_wake(journal),
+            self.next_resend(journal),
+            self.unload_at(journal),
+            journal.deliveries.wake_at(),
+        ];
         let Some(at) = candidates.into_iter().flatten().min() else { return };
         // An overdue deadline is waiting for room or for a write, so retry soon but not immediately.
         let at = at.max(self.now().plus(limits::OVERDUE_AGAIN));

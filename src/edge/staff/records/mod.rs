@@ -67,7 +67,7 @@ struct RecordList<'a> {
 /// A record must match all filters: `from` and `to` (start time; a date means the whole day), `agent`,
 /// `service`, `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated),
 /// `contact_id` and `contact.KEY=VALUE`. An empty `agent`, `service` or `contact.KEY` is still a filter.
-/// `cursor` continues after a page.
+/// `undelivered` names a channel or webhook to which a delivery has failed. `cursor` continues after a page.
 ///
 /// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
 /// in the `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte
@@ -80,7 +80,8 @@ struct RecordList<'a> {
         ("service" = Option<String>, Query), ("queue" = Option<String>, Query), ("disposition" = Option<String>, Query),
         ("state" = Option<String>, Query), ("contact.KEY" = Option<String>, Query), ("through" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
-        ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query), ("contact_id" = Option<String>, Query)),
+        ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query), ("contact_id" = Option<String>, Query),
+        ("undelivered" = Option<String>, Query)),
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page")))))]
 async fn list(
@@ -143,6 +144,7 @@ fn query(center: &Center, caller: &Staff, params: &Params, by_contact: bool) -> 
         disposition: params.text("disposition").map(str::to_owned),
         states: states.concat(),
         contact: params.below("contact.").map(|(key, given)| (key.to_owned(), given.typed.clone())).collect(),
+        undelivered: params.text("undelivered").map(fold),
         limit: params.number("limit")?.unwrap_or(default).clamp(1, max),
         cursor: cursor.map(str::to_owned),
     })

@@ -2,10 +2,12 @@
 
 mod bot;
 pub(in crate::center) mod credentials;
+mod event_types;
 pub(in crate::center) mod gms;
 mod mail;
 mod webhook;
 
 pub use bot::{AwsKey, Bot, BotProtocol, Dialogflow, Lex, Llm};
+pub use event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 pub use mail::{Mail, OAuthClient};
 pub use webhook::{SigningSecrets, Subscription, Webhook};

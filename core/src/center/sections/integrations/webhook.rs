@@ -1,11 +1,13 @@
 //! `[webhook.NAME]`: an endpoint that flows call, or that receives the events of conversations.
 
 use super::credentials::{check_signing_secret, endpoint};
-use crate::center::reader::Section;
+use super::event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 use crate::center::reader::formats::{Choice, List, NonEmpty, Reference, TITLE, secret};
+use crate::center::reader::{Section, Table};
 use crate::center::sections::messaging::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::values::Secret;
 use crate::limits;
+use crate::text::normalize::hint;
 
 /// An endpoint that flows call, or that receives events.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -23,6 +25,7 @@ pub struct Webhook {
 
 /// The events that a webhook receives.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
 pub struct Subscription {
     /// The event types that it receives from every new conversation, such as `message` and `closed`.
     #[key(NonEmpty(List(TITLE), "must list event types, such as [\"message\", \"closed\"]"), required)]
@@ -39,6 +42,20 @@ pub struct Subscription {
 }
 
 impl Subscription {
+    fn validate(&self, table: &mut Table<'_>) {
+        for name in self.events.iter().map(String::as_str).filter(|name| !CUSTOMER_EVENT_TYPES.contains(name))
+        {
+            if !STAFF_EVENT_TYPES.contains(&name) {
+                let hint = hint(name, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES));
+                table.at("events").error(format!("`{name}` is not an event type{hint}"));
+            } else if !self.for_staff {
+                table
+                    .at("events")
+                    .error(format!("only staff see `{name}`; set audience = \"staff\" or remove it"));
+            }
+        }
+    }
+
     /// Whether it receives the conversations of this service.
     #[must_use]
     pub fn covers(&self, service: &str) -> bool {

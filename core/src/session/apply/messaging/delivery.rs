@@ -1,8 +1,272 @@
-//! Applies events to the state of delivery targets and their progress.
+//! Applies the events of delivery targets, and notes for every event which targets receive it.
 
-use crate::session::Session;
-use crate::session::event::Event;
+use crate::session::event::{
+    Actor, DeliveryOutcome, DeliveryRecorded, DeliveryStatus, DeliveryTargetAdded, Event, EventKind, Notice,
+    ReceiptStatus, TargetId, TargetKind,
+};
+use crate::session::state::messaging::delivery::{
+    HeadProgress, Outbox, QueuedMessage, TargetState, TrackedMessage, Undelivered,
+};
+use crate::session::{ParkStage, Reader, Session};
+use crate::types::Seq;
+
+/// Sent and failed messages whose status is kept. An older one gets no receipts and cannot be resent.
+const TRACKED_MESSAGES: usize = 128;
 
 impl Session {
-    pub(super) fn apply_delivery(&mut self, _event: &Event) {}
+    pub(super) fn apply_delivery(&mut self, event: &Event) {
+        if let EventKind::DeliveryTargetAdded(added) = &event.what {
+            self.apply_target_added(event, added);
+        } else if self.messaging.delivery.targets.is_empty() {
+            return;
+        } else if let EventKind::DeliveryTargetRemoved(removed) = &event.what {
+            self.messaging.delivery.targets.retain(|state| state.id != removed.target);
+            if self.channel_target().is_none() {
+                self.messaging.delivery.outbox = None;
+            }
+        } else if let EventKind::DeliveryRecorded(record) = &event.what {
+            self.apply_delivery_record(event, record);
+        } else if let EventKind::DeliveryStatus(receipt) = &event.what {
+            self.apply_delivery_status(event, receipt);
+        } else if let EventKind::ResendRequested(resend) = &event.what {
+            self.apply_resend(event, resend.seq);
+        } else {
+            self.follow_inbound(event);
+        }
+        for index in 0..self.messaging.delivery.targets.len() {
+            if self.receives(&self.messaging.delivery.targets[index], event) {
+                self.mark_pending(index, event);
+            }
+        }
+    }
+
+    fn target_mut(&mut self, id: TargetId) -> Option<&mut TargetState> {
+        self.messaging.delivery.targets.iter_mut().find(|state| state.id == id)
+    }
+
+    fn apply_target_added(
+        &mut self,
+        event: &Event,
+        DeliveryTargetAdded { id, target }: &DeliveryTargetAdded,
+    ) {
+        if let Some(known) = self.target_mut(*id) {
+            return known.target.clone_from(target);
+        }
+        // A webhook also receives the events that precede its own in the first decision.
+        let sent_seq = if target.kind == TargetKind::Webhook { Seq(0) } else { event.seq };
+        let delivery = &mut self.messaging.delivery;
+        delivery.last_id = delivery.last_id.max(*id);
+        delivery.targets.reserve_exact(1);
+        delivery.targets.push(TargetState {
+            id: *id,
+            target: target.clone(),
+            pending_seq: event.seq,
+            sent_seq,
+        });
+        if target.kind == TargetKind::Channel {
+            delivery.outbox.get_or_insert_default();
+        }
+    }
+
+    fn receives(&self, state: &TargetState, event: &Event) -> bool {
+        let target = &state.target;
+        match target.kind {
+            TargetKind::Webhook => {
+                event.what.is_one_of(&target.events) && Reader::of_webhook(target.staff).may_see(event)
+            }
+            TargetKind::Channel => {
+                let is_content = matches!(
+                    event.what,
+                    EventKind::Message { .. } | EventKind::Notice(Notice::Url(_) | Notice::File { .. })
+                );
+                let customer = target.party.map(Actor::Party).filter(|customer| *customer != event.by);
+                is_content
+                    && !event.what.meta().is_some_and(|meta| meta.is_from_channel())
+                    && customer
+                        .is_some_and(|who| self.reader(&who, false).is_ok_and(|own| own.may_see(event)))
+            }
+            TargetKind::Push | TargetKind::Email => false,
+        }
+    }
+
+    fn mark_pending(&mut self, index: usize, event: &Event) {
+        let state = &mut self.messaging.delivery.targets[index];
+        let before = std::mem::replace(&mut state.pending_seq, event.seq);
+        match (state.target.kind, &mut self.messaging.delivery.outbox) {
+            // The events in between are not for this webhook, so nobody needs to read them.
+            (TargetKind::Webhook, _) if before <= state.sent_seq => {
+                state.sent_seq = Seq(event.seq.0.saturating_sub(1));
+            }
+            (TargetKind::Channel, Some(outbox)) => outbox.enqueue(event, event.seq, 0),
+            (TargetKind::Channel | TargetKind::Webhook | TargetKind::Push | TargetKind::Email, _) => {}
+        }
+    }
+
+    /// Replies go to the address of the customer's latest message.
+    fn follow_inbound(&mut self, event: &Event) {
+        let Some(meta) = event.what.meta().filter(|meta| !meta.external && meta.attachment.is_none()) else {
+            return;
+        };
+        let channel =
+            self.messaging.delivery.targets.iter_mut().find(|state| state.target.kind == TargetKind::Channel);
+        let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
+        if let Some(address) = &meta.address {
+            state.target.address.clone_from(address);
+        }
+        if meta.provider_id.is_some() {
+            outbox.last_inbound_id.clone_from(&meta.provider_id);
+        }
+        outbox.facts.extend(meta.facts.clone());
+    }
+
+    fn apply_delivery_record(&mut self, event: &Event, record: &DeliveryRecorded) {
+        let delivery = &mut self.messaging.delivery;
+        let Some(state) = delivery.targets.iter_mut().find(|state| state.id == record.target) else { return };
+        if let (TargetKind::Channel, Some(outbox)) = (state.target.kind, &mut delivery.outbox) {
+            outbox.record(event, record);
+            let unsettled = outbox.queue.front().map(|next| Seq(next.position.0.saturating_sub(1)));
+            state.sent_seq = unsettled.unwrap_or(state.pending_seq);
+        } else if record.outcome.is_final() {
+            state.sent_seq = state.sent_seq.max(record.seq);
+        }
+        if record.outcome == DeliveryOutcome::Failed {
+            self.note_failure(event, record.target);
+        }
+    }
+
+    fn apply_delivery_status(&mut self, event: &Event, receipt: &DeliveryStatus) {
+        let Some(outbox) = &mut self.messaging.delivery.outbox else { return };
+        let named = outbox.find(receipt.seq).map_or(receipt.seq, |tracked| tracked.position);
+        for tracked in &mut outbox.tracked {
+            let is_covered = tracked.message == receipt.seq
+                || receipt.up_to && tracked.position < named && tracked.follows_watermarks();
+            if is_covered && tracked.is_advanced_by(receipt.status) {
+                tracked.advance(receipt.status);
+            }
+        }
+        if receipt.status == ReceiptStatus::Failed {
+            self.note_failure(event, receipt.target);
+        } else {
+            self.forget_repaired_failures();
+        }
+    }
+
+    fn apply_resend(&mut self, event: &Event, message: Seq) {
+        let channel =
+            self.messaging.delivery.targets.iter_mut().find(|state| state.target.kind == TargetKind::Channel);
+        let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
+        let part = outbox.find(message).and_then(|tracked| tracked.failed_part).unwrap_or(0);
+        outbox.tracked.retain(|tracked| tracked.message != message);
+        outbox.enqueue(event, message, part);
+        state.pending_seq = event.seq;
+        self.forget_repaired_failures();
+    }
+
+    fn note_failure(&mut self, event: &Event, id: TargetId) {
+        let Some(TargetState { target, .. }) = self.target(id) else { return };
+        let (kind, name) = (target.kind, target.name.clone());
+        if matches!(kind, TargetKind::Channel | TargetKind::Webhook) {
+            self.messaging.delivery.undelivered.retain(|known| known.name != name);
+            self.messaging.delivery.undelivered.push(Undelivered { name, recorded: event.seq });
+        }
+        let parked = self.park.current.as_mut().filter(|parking| parking.stage == ParkStage::Parked);
+        if let Some(parking) = parked.filter(|parking| kind == TargetKind::Channel && !parking.unread) {
+            // The workbin row is replaced, because its key is never reused.
+            (parking.unread, parking.seq) = (true, event.seq);
+        }
+    }
+
+    /// A channel is no longer undelivered once all of its failed messages were resent or turned out to be sent.
+    fn forget_repaired_failures(&mut self) {
+        let is_repaired = |outbox: &Outbox| outbox.tracked.iter().all(|known| known.failed_part.is_none());
+        if self.messaging.delivery.undelivered.is_empty()
+            || !self.messaging.delivery.outbox.as_deref().is_some_and(is_repaired)
+        {
+            return;
+        }
+        let name = self.channel_target().map(|state| state.target.name.clone());
+        self.messaging.delivery.undelivered.retain(|known| Some(&known.name) != name.as_ref());
+    }
+}
+
+impl Outbox {
+    fn enqueue(&mut self, event: &Event, message: Seq, part: u32) {
+        if self.queue.is_empty() {
+            self.head = HeadProgress::starting_at(event);
+        }
+        self.queue.push_back(QueuedMessage { message, position: event.seq, at: event.at, part });
+    }
+
+    fn record(&mut self, event: &Event, record: &DeliveryRecorded) {
+        let Some(index) = self.queue.iter().position(|queued| queued.message == record.seq) else { return };
+        let (queued, before) = (self.queue[index], self.head);
+        let mut head = HeadProgress::starting_at(event);
+        match record.outcome {
+            DeliveryOutcome::Retrying => {
+                let is_repeated = before.is_repeated || record.possibly_duplicated;
+                head = HeadProgress { is_retrying: true, is_unknown: before.is_unknown, is_repeated, ..head };
+            }
+            DeliveryOutcome::Unknown => {
+                head = HeadProgress { is_retrying: before.is_retrying, is_unknown: true, ..head };
+            }
+            DeliveryOutcome::Sent => {
+                let tracked = self.track(queued);
+                tracked.status = tracked.status.max(Some(ReceiptStatus::Sent));
+            }
+            DeliveryOutcome::Failed => {
+                self.track(queued).failed_part.get_or_insert(queued.part);
+            }
+            DeliveryOutcome::Skipped => {}
+        }
+        if record.outcome == DeliveryOutcome::Sent && record.more {
+            self.queue[index].part = record.part.saturating_add(1);
+            head.is_retrying = before.is_retrying;
+        } else if record.outcome.is_final() {
+            self.queue.remove(index);
+        }
+        if index == 0 {
+            self.head = head;
+        }
+    }
+
+    /// The entry of a message, which is added if it has none. Failed messages are forgotten last.
+    fn track(&mut self, queued: QueuedMessage) -> &mut TrackedMessage {
+        let QueuedMessage { message, position, at, .. } = queued;
+        if let Some(index) = self.tracked.iter().position(|tracked| tracked.message == message) {
+            return &mut self.tracked[index];
+        }
+        if self.tracked.len() >= TRACKED_MESSAGES {
+            let mut older = self.tracked.iter().take(TRACKED_MESSAGES / 2);
+            let oldest = older.position(|tracked| tracked.failed_part.is_none());
+            self.tracked.remove(oldest.unwrap_or(0));
+        }
+        // A request with an unknown outcome may have been accepted before its latest record.
+        let not_before = if self.head.is_unknown { at } else { at.max(self.head.changed_at) };
+        let index = self.tracked.len();
+        self.tracked.push_back(TrackedMessage {
+            message,
+            position,
+            not_before,
+            status: None,
+            failed_part: None,
+        });
+        &mut self.tracked[index]
+    }
+}
+
+impl HeadProgress {
+    fn starting_at(event: &Event) -> Self {
+        Self { changed: event.seq, changed_at: event.at, ..Self::default() }
+    }
+}
+
+impl TrackedMessage {
+    fn advance(&mut self, status: ReceiptStatus) {
+        if status == ReceiptStatus::Failed {
+            self.failed_part = Some(0);
+        } else if self.status.replace(status).is_none() {
+            // It was recorded as failed because its outcome was unknown.
+            self.failed_part = None;
+        }
+    }
 }

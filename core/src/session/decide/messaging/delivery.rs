@@ -1,24 +1,108 @@
-//! Adds and removes delivery targets, and records their progress.
+//! Adds and removes delivery targets, and decides the worker's reports, providers' receipts and resends.
 
-use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{DeliveryRecorded, DeliveryTarget, RemoveDeliveryTarget};
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::event::{
+    Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus,
+    DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MESSAGING_LEVEL, ReceiptStatus,
+    RemoveDeliveryTarget, ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
+};
 use crate::session::input::ActRequest;
-use crate::session::{Decision, DecisionContext, Refusal, Session};
-use crate::types::{Seq, Time};
+use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
+use crate::session::{Decision, DecisionContext, NextSend, Phase, Refusal, Session};
+use crate::types::{Audience, MessageId, Seq, Time};
+
+/// Delivery targets of one conversation.
+const TARGETS_MAX: usize = 8;
+/// Of those, webhooks.
+const WEBHOOKS_MAX: usize = 4;
+/// Messages that may wait for the channel. Further ones fail at once.
+const QUEUED_MESSAGES_MAX: usize = 1_000;
 
 impl Session {
+    /// Decides the worker's record of an attempt. It may follow `Stopped`, and changes nothing if it is out of
+    /// date.
     pub(super) fn record_delivery(
         &self,
-        _request: &ActRequest,
-        _record: &DeliveryRecorded,
-        _rules: &DecisionContext<'_>,
-        _now: Time,
+        request: &ActRequest,
+        record: &DeliveryRecorded,
+        rules: &DecisionContext<'_>,
+        now: Time,
     ) -> Result<Decision, Refusal> {
-        Err(Refusal::NotAllowed)
+        if request.by != Actor::System {
+            return Err(Refusal::NotAllowed);
+        }
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.record_report(record, record.provider_id.as_ref().map(|_| &request.id));
+        Ok(builder.finish())
+    }
+
+    /// The same for its report that a target no longer exists.
+    pub(super) fn drop_target(
+        &self,
+        (id, why): (TargetId, TargetRemoval),
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Decision {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        if self.takes_reports(id) {
+            builder.remove_target(id, why);
+        }
+        builder.finish()
+    }
+
+    fn takes_reports(&self, id: TargetId) -> bool {
+        let kind = self.target(id).map(|state| state.target.kind);
+        kind.is_some_and(|kind| kind == TargetKind::Webhook || self.phase != Phase::Stopped)
+    }
+
+    /// The record for the newest message, if too many are waiting for the channel.
+    pub(in crate::session::decide) fn excess_message(&self) -> Option<DeliveryRecorded> {
+        let queue = &self.messaging.delivery.outbox.as_ref()?.queue;
+        let newest = queue.back().filter(|_| queue.len() > QUEUED_MESSAGES_MAX)?;
+        Some(failure(self.channel_target()?.id, newest.message, DeliveryReason::RateLimited))
+    }
+}
+
+fn failure(target: TargetId, seq: Seq, reason: DeliveryReason) -> DeliveryRecorded {
+    DeliveryRecorded { reason: Some(reason), ..DeliveryRecorded::new(target, seq, DeliveryOutcome::Failed) }
+}
+
+/// Who sees the events about a target.
+const fn audience(kind: TargetKind) -> Audience {
+    match kind {
+        TargetKind::Channel | TargetKind::Email => Audience::Staff,
+        TargetKind::Webhook | TargetKind::Push => Audience::Nobody,
     }
 }
 
 impl DecisionBuilder<'_> {
+    /// Adds a target, or replaces the one with the same kind, name, party and device. An unchanged target causes
+    /// no event.
+    pub(in crate::session::decide) fn add_target(
+        &mut self,
+        target: DeliveryTarget,
+    ) -> Result<TargetId, Refusal> {
+        let is_same = |other: &DeliveryTarget| {
+            (other.kind, &other.name, other.party, &other.device)
+                == (target.kind, &target.name, target.party, &target.device)
+        };
+        let known = self.state.targets().find(|state| is_same(&state.target));
+        let id = match known {
+            Some(state) if state.target == target => return Ok(state.id),
+            Some(state) => state.id,
+            None if self.state.messaging.delivery.targets.len() >= TARGETS_MAX => {
+                return Err(Refusal::Malformed {
+                    field: "target",
+                    wants: "exceeds the limit of 8 delivery targets",
+                });
+            }
+            None => TargetId(self.state.messaging.delivery.last_id.0.saturating_add(1)),
+        };
+        let audience = audience(target.kind);
+        self.system(audience, EventKind::DeliveryTargetAdded(Box::new(DeliveryTargetAdded { id, target })));
+        Ok(id)
+    }
+
     pub(in crate::session::decide) fn add_delivery_target(
         &mut self,
         _caller: &Caller<'_>,
@@ -35,11 +119,182 @@ impl DecisionBuilder<'_> {
         Err(Refusal::NotAllowed)
     }
 
+    /// Removes a target, if it exists.
+    pub(in crate::session::decide) fn remove_target(&mut self, target: TargetId, why: TargetRemoval) {
+        if let Some(kind) = self.state.target(target).map(|state| state.target.kind) {
+            self.system(
+                audience(kind),
+                EventKind::DeliveryTargetRemoved(DeliveryTargetRemoved { target, why }),
+            );
+        }
+    }
+
+    /// Makes the service's event webhooks targets, if this decision creates the conversation.
+    pub(in crate::session::decide) fn add_webhooks_if_created(&mut self) {
+        let creates = self.drafts.first().is_some_and(|draft| matches!(draft.what, EventKind::Created(_)));
+        if !creates || !self.rules.has_level(MESSAGING_LEVEL) {
+            return;
+        }
+        let (center, service) = (self.rules.center, self.state.service());
+        let subscribed = center.subscriptions().filter(|(_, subscription)| subscription.covers(service));
+        let targets = subscribed.take(WEBHOOKS_MAX).map(|(name, subscription)| DeliveryTarget {
+            events: subscription.events.clone(),
+            staff: subscription.for_staff,
+            ..DeliveryTarget::new(TargetKind::Webhook, name, "")
+        });
+        for target in targets.collect::<Vec<_>>() {
+            // A new conversation has room: it has at most a channel and an email target besides these.
+            let _ = self.add_target(target);
+        }
+    }
+
+    fn record_report(&mut self, record: &DeliveryRecorded, id: Option<&MessageId>) {
+        let Some(state) = self.state.target(record.target).filter(|state| self.state.takes_reports(state.id))
+        else {
+            return;
+        };
+        if state.target.kind != TargetKind::Channel {
+            if record.seq > state.sent_seq {
+                self.record_delivery(record.clone(), None);
+            }
+            return;
+        }
+        let Some(next) = self.state.next_send().filter(|next| next.message == record.seq) else { return };
+        let is_sent = record.outcome == DeliveryOutcome::Sent;
+        // A receipt confirms a part without knowing whether it was the last.
+        let completes = is_sent && !record.more && record.part.saturating_add(1) == next.part;
+        if record.part == next.part {
+            let possibly_duplicated = record.possibly_duplicated || is_sent && next.is_repeated;
+            self.record_delivery(DeliveryRecorded { possibly_duplicated, ..record.clone() }, id);
+        } else if completes {
+            self.record_delivery(record.clone(), id);
+        }
+    }
+
+    /// `id` is derived from the provider's id, so that quotes and receipts find the record.
+    pub(in crate::session::decide) fn record_delivery(
+        &mut self,
+        record: DeliveryRecorded,
+        id: Option<&MessageId>,
+    ) {
+        let Some(kind) = self.state.target(record.target).map(|state| state.target.kind) else { return };
+        self.system(audience(kind), EventKind::DeliveryRecorded(record));
+        if let Some(draft) = self.drafts.last_mut() {
+            draft.id = id.cloned();
+        }
+    }
+
+    /// Decides a receipt or our own echo by its `correlation` or `watermark`. `provider` is the provider's id of
+    /// the message, with the id that is derived from it. A receipt that tells nothing new causes no event.
+    pub(in crate::session::decide) fn channel_receipt(
+        &mut self,
+        receipt: &ChannelReceipt,
+        provider: Option<(&str, &MessageId)>,
+    ) {
+        if self.state.phase == Phase::Stopped {
+            return;
+        }
+        let is_named = |next: &NextSend| {
+            receipt.correlation == Some(Correlation { seq: next.position, part: next.part })
+        };
+        if let Some(next) = self.state.next_send().filter(is_named) {
+            self.confirm_send(&next, receipt, provider);
+        }
+        let (Some(state), Some(outbox)) =
+            (self.state.channel_target(), &self.state.messaging.delivery.outbox)
+        else {
+            return;
+        };
+        let Some(tracked) = outbox.advanced_by(receipt) else { return };
+        let is_failure = receipt.status == ReceiptStatus::Failed;
+        let status = DeliveryStatus {
+            target: state.id,
+            seq: tracked.message,
+            up_to: receipt.correlation.is_none(),
+            status: receipt.status,
+            reason: is_failure.then(|| receipt.reason.unwrap_or(DeliveryReason::Rejected)),
+            code: receipt.code.clone().filter(|_| is_failure),
+        };
+        self.system(Audience::Staff, EventKind::DeliveryStatus(status));
+    }
+
+    /// Records the outcome of a request whose response has not arrived, or never will.
+    fn confirm_send(
+        &mut self,
+        next: &NextSend,
+        receipt: &ChannelReceipt,
+        provider: Option<(&str, &MessageId)>,
+    ) {
+        let record = if receipt.status == ReceiptStatus::Failed {
+            let reason = receipt.reason.unwrap_or(DeliveryReason::Rejected);
+            DeliveryRecorded { code: receipt.code.clone(), ..failure(next.target, next.message, reason) }
+        } else {
+            // Only the adapter knows the number of parts, so the worker asks it for the next one.
+            DeliveryRecorded {
+                more: true,
+                ..DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent)
+            }
+        };
+        let provider_id = provider.map(|(id, _)| id.to_owned());
+        let record = DeliveryRecorded {
+            part: next.part,
+            provider_id,
+            possibly_duplicated: next.is_repeated,
+            ..record
+        };
+        self.record_delivery(record, provider.map(|(_, id)| id));
+    }
+
+    /// Sends a failed message to the channel again.
     pub(in crate::session::decide) fn resend(
         &mut self,
-        _caller: &Caller<'_>,
-        _seq: Seq,
+        caller: &Caller<'_>,
+        seq: Seq,
     ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+        if matches!(caller.rank, Rank::Customer) || !caller.is_visible() {
+            return Err(Refusal::NotAllowed);
+        }
+        self.state.may_edit(caller)?;
+        let (Some(state), Some(outbox)) =
+            (self.state.channel_target(), &self.state.messaging.delivery.outbox)
+        else {
+            return Err(Refusal::NoChannel);
+        };
+        let is_queued = outbox.queue.iter().any(|queued| queued.message == seq);
+        match outbox.find(seq) {
+            Some(tracked) if tracked.failed_part.is_some() && !is_queued => {}
+            None if !is_queued => return Err(Refusal::NoMessage),
+            Some(_) | None => return Err(Refusal::NotFailed),
+        }
+        let resend = ResendRequested { target: state.id, seq };
+        self.push(caller.by.clone(), Audience::Staff, EventKind::ResendRequested(resend));
+        Ok(())
+    }
+
+    /// `post_max` has passed: fails one delivery that `Stopped` waits for, or stops if there is none.
+    pub(in crate::session::decide) fn stop_at_post_max(&mut self) {
+        let awaited =
+            self.state.pending_deliveries().find(|(state, _)| state.target.kind != TargetKind::Webhook);
+        let record = awaited.map(|(state, _)| {
+            let next = self.state.next_send().filter(|next| next.target == state.id);
+            let (seq, part) = next.map_or((state.pending_seq, 0), |next| (next.message, next.part));
+            DeliveryRecorded { part, ..failure(state.id, seq, DeliveryReason::Expired) }
+        });
+        match record {
+            Some(record) => self.record_delivery(record, None),
+            None => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::TooLong }),
+        }
+    }
+}
+
+impl Outbox {
+    /// The message whose status the receipt advances; for a watermark, the latest such message.
+    fn advanced_by(&self, receipt: &ChannelReceipt) -> Option<&TrackedMessage> {
+        let mut advanced = self.tracked.iter().filter(|tracked| tracked.is_advanced_by(receipt.status));
+        if let Some(Correlation { seq, .. }) = receipt.correlation {
+            return advanced.find(|tracked| tracked.position == seq || tracked.message == seq);
+        }
+        let watermark = receipt.watermark.filter(|_| receipt.status != ReceiptStatus::Failed)?;
+        advanced.rfind(|tracked| tracked.follows_watermarks() && tracked.not_before <= watermark)
     }
 }

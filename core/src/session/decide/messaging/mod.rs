@@ -8,6 +8,7 @@ mod notify;
 mod sending;
 mod start;
 
+use crate::session::event::{Actor, RemoveDeliveryTarget};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Presence, Refusal, Session};
 use crate::types::Time;
@@ -26,6 +27,10 @@ impl Session {
             Some(self.receive_channel_event(presence, request, event, rules, now))
         } else if let Act::RecordDelivery(record) = &request.act {
             Some(self.record_delivery(request, record, rules, now))
+        } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), why, .. }) = &request.act
+            && request.by == Actor::System
+        {
+            Some(Ok(self.drop_target((*id, *why), rules, now)))
         } else if let Act::StartOnChannel(start) = &request.act {
             Some(self.start_on_channel(request, start, rules, now))
         } else {

@@ -21,6 +21,19 @@ pub enum TargetKind {
     #[row(4)] Email,
 }
 
+impl TargetKind {
+    /// Its label in metrics.
+    #[must_use]
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Channel => "channel",
+            Self::Webhook => "webhook",
+            Self::Push => "push",
+            Self::Email => "email",
+        }
+    }
+}
+
 /// A destination of a conversation's events.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct DeliveryTarget {

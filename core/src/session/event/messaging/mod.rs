@@ -6,6 +6,7 @@ mod delivery;
 mod edits;
 mod inbound;
 mod sending;
+mod type_names;
 
 pub use attachments::*;
 pub use channel::*;

@@ -1,9 +1,254 @@
-//! The state of delivery targets and their progress.
+//! A conversation's delivery targets, and how far each has been served. The journal is the outbox, so this
+//! holds positions and no content.
 
-use crate::codec::Row;
+use std::collections::{BTreeMap, VecDeque};
+
+use crate::codec::{Redacted, Row};
+use crate::session::Session;
+use crate::session::event::{DeliveryTarget, ReceiptStatus, TargetId, TargetKind};
+use crate::types::{Seq, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct DeliveryState {
     #[store(1)]
-    pub(crate) unused: bool,
+    pub(crate) targets: Vec<TargetState>,
+    /// The highest id that a target ever had.
+    #[store(2, default)]
+    pub(crate) last_id: TargetId,
+    /// Set if there is a channel target.
+    #[store(3)]
+    pub(crate) outbox: Option<Box<Outbox>>,
+    #[store(4)]
+    pub(crate) undelivered: Vec<Undelivered>,
+}
+
+/// A delivery target with its progress.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct TargetState {
+    #[store(1)]
+    pub id: TargetId,
+    #[store(2)]
+    pub target: DeliveryTarget,
+    /// The latest event that it receives.
+    #[store(3, default)]
+    pub pending_seq: Seq,
+    /// Everything up to this event was sent, has failed or was skipped.
+    #[store(4, default)]
+    pub sent_seq: Seq,
+}
+
+/// A channel or webhook to which a delivery has failed.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Undelivered {
+    #[row(1)]
+    pub name: String,
+    /// The event that recorded the latest failure.
+    #[row(2)]
+    pub recorded: Seq,
+}
+
+/// The messages of the channel target.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub(crate) struct Outbox {
+    /// The messages without a final outcome, in the order of sending.
+    #[store(1)]
+    #[show]
+    pub(crate) queue: VecDeque<QueuedMessage>,
+    /// The progress of the first of them.
+    #[store(2, default)]
+    #[show]
+    pub(crate) head: HeadProgress,
+    /// The most recent messages that were sent or have failed.
+    #[store(3)]
+    #[show]
+    pub(crate) tracked: VecDeque<TrackedMessage>,
+    /// The provider's id of the customer's latest message.
+    #[store(4)]
+    pub(crate) last_inbound_id: Option<String>,
+    /// The facts that the adapter last reported about the customer.
+    #[store(5)]
+    pub(crate) facts: BTreeMap<String, String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub(crate) struct QueuedMessage {
+    #[store(1)]
+    pub(crate) message: Seq,
+    /// The message's own event, or the request to resend it.
+    #[store(2)]
+    pub(crate) position: Seq,
+    /// The time of the event at `position`.
+    #[store(3)]
+    pub(crate) at: Time,
+    /// The next part to send.
+    #[store(4, default)]
+    pub(crate) part: u32,
+}
+
+/// What is recorded about the next request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct HeadProgress {
+    /// The latest event that made it the next request or recorded an attempt, and its time.
+    #[store(1, default)]
+    pub(crate) changed: Seq,
+    #[store(2, default)]
+    pub(crate) changed_at: Time,
+    /// Whether `retrying` is recorded for its message.
+    #[store(3)]
+    pub(crate) is_retrying: bool,
+    /// Whether it may have reached the provider.
+    #[store(4)]
+    pub(crate) is_unknown: bool,
+    /// Whether it may be sent again despite that.
+    #[store(5)]
+    pub(crate) is_repeated: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub(crate) struct TrackedMessage {
+    #[store(1)]
+    pub(crate) message: Seq,
+    #[store(2)]
+    pub(crate) position: Seq,
+    /// The provider cannot have accepted it before this time.
+    #[store(3)]
+    pub(crate) not_before: Time,
+    /// The furthest of `Sent`, `Delivered` and `Read`; `None` if no part is known to be sent.
+    #[store(4)]
+    pub(crate) status: Option<ReceiptStatus>,
+    /// Set if it has failed: the part at which a resend starts.
+    #[store(5)]
+    pub(crate) failed_part: Option<u32>,
+}
+
+/// The next request of the channel target.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NextSend {
+    pub target: TargetId,
+    pub message: Seq,
+    /// The `SEQ` of its correlation id: the message's own event, or the request to resend it.
+    pub position: Seq,
+    pub part: u32,
+    /// When the message was written, or its resend requested.
+    pub since: Time,
+    /// The latest event that made it the next request or recorded an attempt, and its time.
+    pub changed: (Seq, Time),
+    /// Whether `retrying` is recorded for the message.
+    pub is_retrying: bool,
+    /// Whether it may have reached the provider.
+    pub is_unknown: bool,
+    /// Whether it may be sent again despite that.
+    pub is_repeated: bool,
+}
+
+impl Outbox {
+    pub(crate) fn find(&self, message: Seq) -> Option<&TrackedMessage> {
+        self.tracked.iter().find(|tracked| tracked.message == message)
+    }
+}
+
+impl TrackedMessage {
+    /// Whether a receipt with this status tells anything new.
+    pub(crate) fn is_advanced_by(&self, status: ReceiptStatus) -> bool {
+        match status {
+            ReceiptStatus::Failed => self.failed_part.is_none(),
+            ReceiptStatus::Sent | ReceiptStatus::Delivered | ReceiptStatus::Read => {
+                self.status < Some(status)
+            }
+        }
+    }
+
+    /// A watermark says nothing about a message that never reached the customer.
+    pub(crate) const fn follows_watermarks(&self) -> bool {
+        self.failed_part.is_none()
+    }
+}
+
+impl Session {
+    /// The delivery targets, oldest first.
+    pub fn targets(&self) -> impl Iterator<Item = &TargetState> {
+        self.messaging.delivery.targets.iter()
+    }
+
+    /// The target with this id, unless it was removed.
+    #[must_use]
+    pub fn target(&self, id: TargetId) -> Option<&TargetState> {
+        self.targets().find(|state| state.id == id)
+    }
+
+    /// The target of a conversation on a channel.
+    #[must_use]
+    pub fn channel_target(&self) -> Option<&TargetState> {
+        self.targets().find(|state| state.target.kind == TargetKind::Channel)
+    }
+
+    /// Whether it has a target or ever had one.
+    #[must_use]
+    pub const fn has_had_targets(&self) -> bool {
+        self.messaging.delivery.last_id.0 > 0
+    }
+
+    /// The targets that have something to send, each with the earliest time for it.
+    pub fn pending_deliveries(&self) -> impl Iterator<Item = (&TargetState, Time)> {
+        self.targets().filter_map(|state| {
+            let due = match state.target.kind {
+                TargetKind::Channel => self.next_send().map(|_| Time(0)),
+                TargetKind::Webhook | TargetKind::Push | TargetKind::Email => {
+                    (state.pending_seq > state.sent_seq).then_some(Time(0))
+                }
+            };
+            Some((state, due?))
+        })
+    }
+
+    /// Whether `Stopped` must wait for a delivery.
+    pub(crate) fn awaits_deliveries(&self) -> bool {
+        self.pending_deliveries().any(|(state, _)| state.target.kind != TargetKind::Webhook)
+    }
+
+    /// Whether archiving must wait for a delivery.
+    pub(crate) fn awaits_webhooks(&self) -> bool {
+        self.pending_deliveries().any(|(state, _)| state.target.kind == TargetKind::Webhook)
+    }
+
+    /// The first request to the channel that has no final outcome.
+    #[must_use]
+    pub fn next_send(&self) -> Option<NextSend> {
+        let outbox = self.messaging.delivery.outbox.as_deref()?;
+        let (QueuedMessage { message, position, at, part }, head) = (*outbox.queue.front()?, outbox.head);
+        Some(NextSend {
+            target: self.channel_target()?.id,
+            message,
+            position,
+            part,
+            since: at,
+            changed: (head.changed, head.changed_at),
+            is_retrying: head.is_retrying,
+            is_unknown: head.is_unknown,
+            is_repeated: head.is_repeated,
+        })
+    }
+
+    /// Whether a receipt has reported what became of a message that the provider accepted.
+    #[must_use]
+    pub fn has_receipt(&self, message: Seq) -> bool {
+        let tracked = self.messaging.delivery.outbox.as_ref().and_then(|outbox| outbox.find(message));
+        tracked.is_some_and(|known| known.failed_part.is_some() || known.status > Some(ReceiptStatus::Sent))
+    }
+
+    /// The provider's id of the customer's latest message, and the facts that the adapter last reported.
+    #[must_use]
+    pub fn last_inbound_message(&self) -> Option<(Option<&str>, &BTreeMap<String, String>)> {
+        self.messaging
+            .delivery
+            .outbox
+            .as_ref()
+            .map(|outbox| (outbox.last_inbound_id.as_deref(), &outbox.facts))
+    }
+
+    /// The event that stopped the interaction. Only webhook bookkeeping follows it.
+    #[must_use]
+    pub fn stopped_seq(&self) -> Option<Seq> {
+        self.stopped.map(|(_, seq)| seq)
+    }
 }

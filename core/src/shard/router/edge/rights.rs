@@ -125,6 +125,7 @@ impl PeerRights {
             parking: None,
             tags: Vec::new(),
             missed_deadlines: 0,
+            undelivered: Vec::new(),
             ..head
         };
         let parties = parties.into_iter().map(|party| Party { agent: None, ..party }).collect();

@@ -152,6 +152,7 @@ fn a_head() -> Head {
         parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
+        undelivered: Vec::new(),
         channel: None,
     }
 }

@@ -3,7 +3,7 @@
 
 use futures_util::future::OptionFuture;
 
-use crate::shard::history::records::{index_names, month};
+use crate::shard::history::records::{index_names, month, undelivered_rows};
 use crate::shard::history::workbins;
 use crate::shard::worker::journal::{Item, OpenJournal};
 use crate::shard::worker::{Completion, Worker};
@@ -81,6 +81,7 @@ impl Worker {
         for name in index_names(&head, is_hashed.then_some(&self.shared.hasher)) {
             rows.push(record::index(&name, &month, head.started, &journal.id, 1));
         }
+        rows.extend(undelivered_rows(&head));
         let entry = workbin_entry(journal);
         rows.extend(workbins::rows(head.id, journal.projection.entry.as_deref(), entry.as_ref()));
         journal.projection.write(journal.window.published(), entry);

@@ -35,8 +35,9 @@ impl Worker {
             return self.wait(async move { Completion::Dormancy(key, DormancyStep::Unlisted) });
         }
         let wake = self.machine_wake(journal);
-        let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_AHEAD));
-        let is_unused = now >= journal.used.plus(limits::DORMANT_AFTER);
+        let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_AHEAD)) || self.is_retry_near(journal);
+        let is_unused =
+            now >= journal.used.plus(limits::DORMANT_AFTER) || Self::waits_only_for_webhooks(journal);
         let is_needed = match &journal.machine {
             Machine::Session(session, _) => {
                 !session.effects().is_empty() || self.pending_identification(session).is_some()
@@ -55,7 +56,9 @@ impl Worker {
             // may write its checkpoint and wake-up.
             return self.ensure_claimed(journal);
         }
-        let Some(wake) = self.wake_row_time(wake.map(|at| at.moved(journal.clock_offset))) else { return };
+        let retry = journal.deliveries.wake_at().map(|at| at.moved(self.clock_offset));
+        let wake = wake.map(|at| at.moved(journal.clock_offset)).into_iter().chain(retry).min();
+        let Some(wake) = self.wake_row_time(wake) else { return };
         journal.stage.advance(Trigger::WakeupSent);
         self.save_state(journal);
         let mut mutations: Vec<_> =
@@ -103,7 +106,9 @@ impl Worker {
     pub(super) fn on_wakeup_confirmed(&mut self, journals: &mut Journals, key: &Key, wake: Option<Time>) {
         let Some(journal) = journals.get_open(key) else { return };
         self.forget_wakeups(&journal.id, wake);
-        let trigger = if journal.is_idle() { Trigger::WakeupConfirmed } else { Trigger::WakeupAbandoned };
+        // The wake-up of a retry that is due may have fired already, and would not fire again.
+        let is_idle = journal.is_idle() && journal.deliveries.wake_at().is_none_or(|at| at > self.now());
+        let trigger = if is_idle { Trigger::WakeupConfirmed } else { Trigger::WakeupAbandoned };
         if journal.stage.advance(trigger) && journal.stage == Stage::Unlisting {
             self.unlist(journal);
         }

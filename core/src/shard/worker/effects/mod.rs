@@ -2,6 +2,7 @@
 //! they are answered. Effects are always derived from the state, so a takeover loses none.
 
 mod agents;
+pub(super) mod delivery;
 mod identify;
 mod outbound;
 pub(super) mod routing;
@@ -27,6 +28,7 @@ impl Worker {
         match &journal.machine {
             Machine::Session(..) => {
                 self.identify(journal);
+                self.run_deliveries(journal);
                 self.session_effects(journal);
             }
             Machine::Agent(..) => self.agent_effects(journal),

@@ -21,6 +21,7 @@ use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
 use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::shard::worker::Key;
 use crate::shard::worker::archive::Projection;
+use crate::shard::worker::effects::delivery::Deliveries;
 use crate::shard::worker::effects::routing::Registrations;
 use crate::shard::worker::read::Originals;
 use crate::store::codec;
@@ -252,6 +253,7 @@ pub struct OpenJournal {
     pub outbound: Option<OutboundId>,
     /// The last turn that a bot accepted with status 202.
     pub deferred: Option<OutboundId>,
+    pub deliveries: Deliveries,
 }
 
 impl OpenJournal {
@@ -299,6 +301,7 @@ impl OpenJournal {
             is_identifying: false,
             outbound: None,
             deferred: None,
+            deliveries: Deliveries::default(),
         }
     }
 
@@ -380,6 +383,7 @@ impl OpenJournal {
             && self.held.is_empty()
             && self.flights.is_empty()
             && !self.searching
+            && !self.deliveries.is_busy()
             && !self.gauge.is_quarantined()
     }
 }

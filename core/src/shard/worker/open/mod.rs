@@ -186,6 +186,7 @@ impl Worker {
             // The configuration may have changed while nobody owned the journal.
             self.apply_center(&mut journal, &self.center.clone());
         }
+        self.skip_grace_after_wakeup(&mut journal);
         for input in waiting {
             self.input(&mut journal, input);
         }

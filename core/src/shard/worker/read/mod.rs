@@ -127,7 +127,7 @@ impl Worker {
                 to.put(Delivery::Event { session: id, event: event.clone() });
             }
         }
-        let over = session.phase() == Phase::Stopped && published == journal.window.last();
+        let over = session.stopped_seq().is_some_and(|stopped| stopped <= published);
         if over || reader.is_over(published) {
             to.put(Delivery::Ended { session: id, resume: false });
             return Ok(published);

@@ -256,6 +256,7 @@ impl Worker {
             Err(error) => self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error))),
             Ok(decision) => {
                 self.send_typing(journal, &decision);
+                self.send_channel_typing(journal, &decision);
                 let party = match decision.receipt {
                     crate::session::Receipt::Joined { party } => Some(party),
                     crate::session::Receipt::None => None,

@@ -31,6 +31,7 @@ fn full() -> Head {
         parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
+        undelivered: Vec::new(),
         channel: None,
     }
 }

@@ -1,0 +1,52 @@
+//! The event types to which a webhook can subscribe. They are the values of `type` in the API's event JSON.
+
+/// The types that customers can see.
+pub const CUSTOMER_EVENT_TYPES: [&str; 17] = [
+    "attachment_failed",
+    "attachment_pending",
+    "away",
+    "back",
+    "closed",
+    "data",
+    "file_gone",
+    "flow",
+    "idle_alert",
+    "joined",
+    "left",
+    "message",
+    "message_deleted",
+    "message_edited",
+    "notice",
+    "queued",
+    "reaction",
+];
+
+/// The types that only staff see.
+pub const STAFF_EVENT_TYPES: [&str; 26] = [
+    "assigned",
+    "concluded",
+    "consult_accepted",
+    "consult_ended",
+    "consult_offer_ended",
+    "consult_offered",
+    "consult_requested",
+    "created",
+    "delivery_recorded",
+    "delivery_status",
+    "delivery_target_added",
+    "delivery_target_removed",
+    "disposition",
+    "identified",
+    "note",
+    "offer_ended",
+    "offered",
+    "opt_out_changed",
+    "parked",
+    "reply_deadline_missed",
+    "resend_requested",
+    "stopped",
+    "superseded",
+    "tags_changed",
+    "transferred",
+    "unparked",
+];

@@ -1,0 +1,4 @@
+//! The interfaces of messaging: deliveries to targets, and events from channels.
+
+pub mod delivery;
+pub mod replay;

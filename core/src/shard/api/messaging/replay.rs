@@ -1,0 +1,24 @@
+//! Posting a conversation's events to a webhook again. Any node does it, from the journal or the record.
+
+use super::delivery::Cause;
+use crate::session::Head;
+use crate::shard::api::{RequestError, Wait};
+use crate::types::Seq;
+
+/// How far a replay got.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Replayed {
+    /// The number of events that the webhook accepted.
+    pub sent: u32,
+    /// The event at which to continue; `None` if it reached the end.
+    pub next: Option<Seq>,
+    /// Set if the webhook did not accept that event.
+    pub error: Option<Cause>,
+}
+
+/// Replays event webhooks. The caller checks access.
+pub trait WebhookReplay {
+    /// Posts the events of the webhook's current subscription in order, starting at `from`, for a bounded time.
+    /// Reaching the end removes the conversation from the webhook's list of undelivered records.
+    fn replay_webhook(&self, name: String, head: Head, from: Seq) -> Wait<Result<Replayed, RequestError>>;
+}

@@ -1,0 +1,79 @@
+//! Serves [`WebhookReplay`] on any node: one page of events per call, one request at a time.
+
+use super::staff::NodeRouter;
+use crate::limits;
+use crate::session::event::{Actor, DeliveryReason};
+use crate::session::{Head, Reader, Refusal};
+use crate::shard::api::messaging::delivery::{Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent};
+use crate::shard::api::messaging::replay::{Replayed, WebhookReplay};
+use crate::shard::api::{EventPage, Principal, RequestError, Wait};
+use crate::shard::history::records;
+use crate::shard::services::NodeServices;
+use crate::store::rows::Batch;
+use crate::types::Seq;
+
+/// Milliseconds after which a call starts no further request.
+const REPLAY_FOR: u64 = 5_000;
+
+impl<R: NodeRouter> WebhookReplay for R {
+    fn replay_webhook(&self, name: String, head: Head, from: Seq) -> Wait<Result<Replayed, RequestError>> {
+        let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let page = self.page(system, head.id, Seq(from.0.saturating_sub(1)), limits::PAGE_EVENTS);
+        let services = self.services().clone();
+        Box::pin(async move {
+            let replayed = post(&services, (&name, &head), page.await?).await?;
+            if let Some(row) = records::clear_undelivered(&head, &name).filter(|_| replayed.next.is_none()) {
+                services
+                    .rows
+                    .write(Batch { mutations: vec![row] })
+                    .await
+                    .map_err(|_| RequestError::Unknown)?;
+            }
+            Ok(replayed)
+        })
+    }
+}
+
+async fn post(
+    services: &NodeServices,
+    (name, head): (&str, &Head),
+    page: EventPage,
+) -> Result<Replayed, RequestError> {
+    let center = services.centers.current();
+    let unknown = Refusal::Malformed { field: "name", wants: "must name a webhook with `events`" };
+    let subscription = center.subscription(name).ok_or(unknown)?;
+    let (reader, for_staff) = (Reader::of_webhook(subscription.for_staff), subscription.for_staff);
+    let until = services.runtime.monotonic().saturating_add(REPLAY_FOR * 1_000_000);
+    let mut sent = 0;
+    for event in
+        page.events.iter().filter(|event| event.what.is_one_of(&subscription.events) && reader.may_see(event))
+    {
+        if sent > 0 && services.runtime.monotonic() >= until {
+            return Ok(Replayed { sent, next: Some(event.seq), error: None });
+        }
+        let attempt = Attempt {
+            session: head.id,
+            service: head.service.clone(),
+            name: name.to_owned(),
+            center: center.clone(),
+            live_nodes: services.levels.live_nodes(),
+            payload: Payload::Webhook(WebhookEvent { event: event.clone(), for_staff }),
+        };
+        if let Some(error) = error_of(services.outside.deliver(attempt).await) {
+            return Ok(Replayed { sent, next: Some(event.seq), error: Some(error) });
+        }
+        sent += 1;
+    }
+    Ok(Replayed { sent, next: page.more.then(|| page.next.next()), error: None })
+}
+
+fn error_of(outcome: Outcome) -> Option<Cause> {
+    Some(match outcome {
+        Outcome::Sent(_) | Outcome::NoMoreParts | Outcome::Skipped(_) => return None,
+        Outcome::Retry { cause, .. } | Outcome::Failed(cause) => cause,
+        Outcome::Deferred { cause: Deferral::Busy, .. } => DeliveryReason::RateLimited.into(),
+        Outcome::Deferred { cause: Deferral::CircuitOpen, .. } => DeliveryReason::Unavailable.into(),
+        Outcome::Unknown => DeliveryReason::Timeout.into(),
+        Outcome::Gone => Cause { reason: DeliveryReason::Unreachable, code: Some("410".to_owned()) },
+    })
+}

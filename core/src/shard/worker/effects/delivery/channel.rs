@@ -1,0 +1,264 @@
+//! Sends a session's messages to its channel, part by part. A request starts only after the previous record is
+//! published, so a former owner can have sent only the first unrecorded one (protocol rules D2 and D3).
+
+use std::sync::Arc;
+
+use super::backoff::{BACKOFF_MAX, Backoff};
+use super::run::Run;
+use super::source::{EventSource, unreadable};
+use super::{AttemptResult, Plan, Sender, Situation, meter, record};
+use crate::center::messaging::{Channel, ChannelKind, OnUnknown};
+use crate::limits;
+use crate::session::event::{
+    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, EventKind, TargetKind,
+};
+use crate::session::input::Input;
+use crate::session::{Decision, NextSend, Reader, Session};
+use crate::shard::api::messaging::delivery::{
+    Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, Sent, TypingIndicator,
+};
+use crate::shard::worker::journal::{Machine, OpenJournal};
+use crate::shard::worker::{Completion, Worker};
+use crate::store::addresses;
+use crate::store::rows::{Pending, ReadError};
+use crate::types::{Audience, Role, Seq};
+
+/// Milliseconds for which a receipt or echo may resolve an unknown outcome.
+const UNKNOWN_WAIT: u64 = 5_000;
+/// Milliseconds for which a message waits for the receipt of one that it could overtake.
+const RECEIPT_WAIT: u64 = 3_000;
+/// The longest provider id that is stored.
+const PROVIDER_ID_BYTES: usize = 4_096;
+/// Milliseconds between two typing indicators.
+const TYPING_EVERY: u64 = 5_000;
+
+/// The record of the request `send`.
+fn outcome_of(send: &NextSend, outcome: DeliveryOutcome, cause: Option<Cause>) -> DeliveryRecorded {
+    let (reason, code) = cause.map_or((None, None), |cause| (Some(cause.reason), cause.code));
+    DeliveryRecorded {
+        part: send.part,
+        reason,
+        code,
+        ..DeliveryRecorded::new(send.target, send.message, outcome)
+    }
+}
+
+fn report(send: &NextSend, outcome: DeliveryOutcome, cause: impl Into<Cause>) -> Box<Input> {
+    record(outcome_of(send, outcome, Some(cause.into())), None)
+}
+
+/// Whether a request may simply be repeated, because the receiver drops duplicates by their id.
+fn drops_duplicates(channel: &Channel) -> bool {
+    channel.kind() == ChannelKind::Open && channel.on_unknown == OnUnknown::Resend
+}
+
+/// The step that follows a recorded unknown outcome, which no receipt has resolved so far.
+fn plan_unknown(at: &Situation<'_>, channel: &Channel, next: &NextSend) -> Plan {
+    let until = at.worker_time(next.changed.1).plus(UNKNOWN_WAIT);
+    if at.now < until {
+        return Plan::Hold(until);
+    }
+    Plan::Report(match channel.on_unknown {
+        OnUnknown::Ask => report(next, DeliveryOutcome::Failed, DeliveryReason::Timeout),
+        // The mark is stored first, so that it survives a takeover and a receipt that overtakes the response.
+        OnUnknown::Resend => {
+            let retrying = outcome_of(next, DeliveryOutcome::Retrying, Some(DeliveryReason::Timeout.into()));
+            record(DeliveryRecorded { possibly_duplicated: true, ..retrying }, None)
+        }
+    })
+}
+
+fn last_inbound(session: &Session) -> LastInbound {
+    let known = session.last_inbound_message();
+    known.map_or_else(LastInbound::default, |(id, facts)| LastInbound {
+        provider_id: id.map(str::to_owned),
+        facts: facts.clone(),
+    })
+}
+
+/// The provider's id of a message in either direction, if it has one.
+async fn provider_id(source: &EventSource, message: Seq) -> Result<Option<String>, ReadError> {
+    let before = Seq(message.0.saturating_sub(1));
+    let events = source.range((before, Seq(before.0.saturating_add(limits::PAGE_EVENTS as u64)))).await?;
+    Ok(events.iter().find_map(|event| match &event.what {
+        EventKind::DeliveryRecorded(record) if record.seq == message => record.provider_id.clone(),
+        other if event.seq == message => other.meta()?.provider_id.clone(),
+        _ => None,
+    }))
+}
+
+/// Reads the message and makes the attempt.
+async fn send(
+    (source, sender): (EventSource, Sender),
+    (conversation, address): (Arc<Session>, String),
+    next: NextSend,
+) -> Result<Outcome, ReadError> {
+    let event = source.event(next.message).await?;
+    let meta = event.what.meta();
+    if let Some(reason) = meta.and_then(|meta| meta.skip) {
+        return Ok(Outcome::Skipped(reason));
+    }
+    let quoted_provider_id = match meta.and_then(|meta| meta.reply_to) {
+        Some(quoted) => provider_id(&source, quoted).await?,
+        None => None,
+    };
+    let customer = Reader::of_webhook(false);
+    let mut authors = source.authors((&conversation, &customer), std::slice::from_ref(&event)).await?;
+    let author = if let Actor::Party(party) = event.by { authors.remove(&party) } else { None };
+    let by_agent = matches!(event.by, Actor::Staff(_))
+        || author.as_ref().is_some_and(|author| matches!(author.role, Role::Agent | Role::Supervisor));
+    let message = OutgoingMessage {
+        last_inbound: last_inbound(&conversation),
+        conversation,
+        address,
+        event,
+        position: next.position,
+        part: next.part,
+        author,
+        by_agent,
+        quoted_provider_id,
+    };
+    Ok(sender.send(Payload::Channel(Box::new(message))).await)
+}
+
+impl Worker {
+    pub(super) fn plan_channel(&self, at: &Situation<'_>, run: &Run) -> Plan {
+        let Some(next) = at.session.next_send() else { return Plan::Idle };
+        if !at.is_published() {
+            return Plan::AwaitPublication;
+        }
+        let Some(channel) = at.center.configured_channel(&at.state.target.name) else {
+            return Plan::Report(report(&next, DeliveryOutcome::Failed, DeliveryReason::Unconfigured));
+        };
+        if next.is_unknown && !next.is_repeated {
+            return plan_unknown(at, channel, &next);
+        }
+        let is_inherited =
+            at.journal.chain.iter().any(|(epoch, last)| *epoch < self.epoch && next.changed.0 <= *last);
+        if is_inherited && !next.is_repeated && !drops_duplicates(channel) {
+            return Plan::Report(report(&next, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
+        }
+        let pace = &run.channel;
+        if pace.retried == (next.position, next.part) && at.now < run.retry_at {
+            return Plan::Wait(run.retry_at);
+        }
+        let receipt = pace.receipt.filter(|(message, _)| !at.session.has_receipt(*message));
+        match receipt.map(|(_, until)| until) {
+            Some(until) if at.now < until => Plan::Hold(until),
+            _ => Plan::Attempt,
+        }
+    }
+
+    pub(super) fn attempt_channel(
+        &self,
+        at: &Situation<'_>,
+        sender: Sender,
+    ) -> Option<Pending<AttemptResult>> {
+        let next = at.session.next_send()?;
+        let conversation = (Arc::new(at.session.clone()), at.state.target.address.clone());
+        let attempt = send((self.event_source(at.journal), sender), conversation, next);
+        Some(Box::pin(async move {
+            AttemptResult::Channel(next, attempt.await.unwrap_or_else(|error| unreadable(&error)))
+        }))
+    }
+
+    pub(super) fn on_channel_outcome(
+        &self,
+        at: &Situation<'_>,
+        run: &mut Run,
+        send: &NextSend,
+        outcome: Outcome,
+    ) -> Option<Box<Input>> {
+        let channel = at.center.configured_channel(&at.state.target.name);
+        let cause = match outcome {
+            Outcome::Sent(sent) => return Some(self.on_channel_sent(at, run, send, sent)),
+            Outcome::NoMoreParts if send.part > 0 => {
+                let last = NextSend { part: send.part - 1, ..*send };
+                return Some(record(outcome_of(&last, DeliveryOutcome::Sent, None), None));
+            }
+            Outcome::NoMoreParts => {
+                return Some(report(send, DeliveryOutcome::Skipped, DeliveryReason::Unsupported));
+            }
+            Outcome::Failed(cause) => return Some(report(send, DeliveryOutcome::Failed, cause)),
+            Outcome::Gone => return Some(report(send, DeliveryOutcome::Failed, DeliveryReason::Unreachable)),
+            Outcome::Skipped(reason) => return Some(report(send, DeliveryOutcome::Skipped, reason)),
+            Outcome::Unknown if !send.is_repeated && !channel.is_some_and(drops_duplicates) => {
+                return Some(report(send, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
+            }
+            Outcome::Unknown => Some(Cause::from(DeliveryReason::Timeout)),
+            Outcome::Retry { ref cause, .. } => Some(cause.clone()),
+            Outcome::Deferred { cause: Deferral::CircuitOpen, .. } => {
+                Some(DeliveryReason::Unavailable.into())
+            }
+            Outcome::Deferred { cause: Deferral::Busy, .. } => None,
+        };
+        let retry_for = channel.map_or(0, |channel| channel.retry_for);
+        let backoff = Backoff { since: at.worker_time(send.since), retry_for, max: BACKOFF_MAX };
+        if backoff.is_expired(at.now) {
+            let expired = Cause { reason: DeliveryReason::Expired, code: cause.and_then(|cause| cause.code) };
+            return Some(report(send, DeliveryOutcome::Failed, expired));
+        }
+        run.channel.retried = (send.position, send.part);
+        run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());
+        if outcome == Outcome::Unknown {
+            run.retry_at = run.retry_at.max(at.now.plus(UNKNOWN_WAIT));
+        }
+        let cause = cause?;
+        meter::count(TargetKind::Channel, &at.state.target.name, "retrying");
+        (!send.is_retrying).then(|| report(send, DeliveryOutcome::Retrying, cause))
+    }
+
+    fn on_channel_sent(&self, at: &Situation<'_>, run: &mut Run, send: &NextSend, sent: Sent) -> Box<Input> {
+        let (name, pace) = (&at.state.target.name, &mut run.channel);
+        pace.receipt = sent.await_receipt.then(|| (send.message, at.now.plus(RECEIPT_WAIT)));
+        pace.typing_since = None;
+        let Sent { provider_id, fallback, more, .. } = sent;
+        let provider_id = provider_id.filter(|id| (1..=PROVIDER_ID_BYTES).contains(&id.len()));
+        let id = provider_id.as_ref().map(|id| addresses::message_id(&self.shared.hasher, name, id));
+        let accepted = outcome_of(send, DeliveryOutcome::Sent, None);
+        record(
+            DeliveryRecorded {
+                provider_id,
+                fallback,
+                more,
+                possibly_duplicated: send.is_repeated,
+                ..accepted
+            },
+            id,
+        )
+    }
+
+    /// Shows the customer on a channel that somebody is typing. The outcome does not matter.
+    pub(crate) fn send_channel_typing(&mut self, journal: &mut OpenJournal, decision: &Decision) {
+        let Some(typing) = decision.ephemeral.iter().rfind(|typing| typing.audience == Audience::All) else {
+            return;
+        };
+        let Machine::Session(session, _) = &journal.machine else { return };
+        let target = session.channel_target().map(|state| &state.target);
+        let Some(target) = target.filter(|target| target.party != Some(typing.party)) else { return };
+        let Some(run) = journal.deliveries.channel() else { return };
+        let (now, shown) = (self.now(), run.channel.typing_since);
+        let is_news = if typing.on {
+            shown.is_none_or(|since| now >= since.plus(TYPING_EVERY))
+        } else {
+            shown.is_some()
+        };
+        if !is_news {
+            return;
+        }
+        run.channel.typing_since = typing.on.then_some(now);
+        let sent = self.shared.outside.typing(TypingIndicator {
+            session: session.id(),
+            name: target.name.clone(),
+            center: self.shared.centers.current(),
+            live_nodes: self.shared.levels.live_nodes(),
+            address: target.address.clone(),
+            last_inbound: last_inbound(session),
+            on: typing.on,
+        });
+        self.wait(async move {
+            sent.await;
+            Completion::Nothing
+        });
+    }
+}

@@ -1,0 +1,294 @@
+//! Sends a session's published events to its delivery targets (protocol rules D1 to D6). Each target has one
+//! attempt in flight. What to send follows from the session's state, and only the time of the next retry is
+//! kept in memory, so a new owner resumes from the journal alone.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `run` | The state of a target in memory |
+//! | `channel`, `webhook`, `notification` | The next step for each kind, and what follows from an outcome |
+//! | `backoff` | When to retry |
+//! | `source` | Reads the events that an attempt sends |
+//! | `meter` | Metrics and logs |
+
+mod backoff;
+mod channel;
+mod meter;
+mod notification;
+mod run;
+mod source;
+mod webhook;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+pub(crate) use self::meter::{PendingGauges, forget_removed_destinations, record_delivery_metrics};
+pub(crate) use self::run::Deliveries;
+use self::run::{Run, Status};
+use crate::center::Center;
+use crate::limits;
+use crate::session::event::Actor;
+use crate::session::event::{DeliveryRecorded, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval};
+use crate::session::input::{Act, ActRequest, Input};
+use crate::session::{NextSend, Phase, Session, TargetState};
+use crate::shard::api::messaging::delivery::{Attempt, Outcome, Payload};
+use crate::shard::api::outbound::OutboundPort;
+use crate::shard::worker::journal::{Journals, OpenJournal, Trigger};
+use crate::shard::worker::{Completion, Key, Worker};
+use crate::store::rows::Pending;
+use crate::types::{MessageId, SessionId, Time};
+
+/// Milliseconds for which a release waits for requests whose outcome would otherwise be unknown.
+const DRAIN_FOR: u64 = 2_000;
+/// A session stays in memory for a retry that is due within this many milliseconds.
+const RETRY_IN_MEMORY: u64 = 2_000;
+
+/// The next step for a target. Times are the worker's.
+enum Plan {
+    Idle,
+    /// Nothing until this time, and the session may become dormant.
+    Wait(Time),
+    /// Nothing until this time, but the session stays in memory.
+    Hold(Time),
+    /// Nothing until more events are published.
+    AwaitPublication,
+    Report(Box<Input>),
+    Attempt,
+}
+
+/// An attempt has ended.
+pub(crate) struct Finished {
+    target: TargetId,
+    result: AttemptResult,
+}
+
+enum AttemptResult {
+    Channel(NextSend, Outcome),
+    Webhook(webhook::BatchResult),
+    Notification(notification::Range, Outcome),
+}
+
+/// What planning and starting an attempt need to know.
+struct Situation<'a> {
+    journal: &'a OpenJournal,
+    session: &'a Session,
+    state: &'a TargetState,
+    center: Arc<Center>,
+    /// The worker's time.
+    now: Time,
+}
+
+impl Situation<'_> {
+    /// Converts a time of the journal to the worker's.
+    const fn worker_time(&self, at: Time) -> Time {
+        at.moved(-self.journal.clock_offset)
+    }
+
+    /// Whether everything that the session's state reflects is published.
+    fn is_published(&self) -> bool {
+        self.journal.window.published() == self.journal.window.last()
+    }
+}
+
+/// Makes the attempts for one target, outside the worker's loop.
+struct Sender {
+    port: Arc<dyn OutboundPort>,
+    session: SessionId,
+    service: String,
+    name: String,
+    center: Arc<Center>,
+    live_nodes: u32,
+}
+
+impl Sender {
+    fn send(&self, payload: Payload) -> Pending<Outcome> {
+        self.port.deliver(Attempt {
+            session: self.session,
+            service: self.service.clone(),
+            name: self.name.clone(),
+            center: self.center.clone(),
+            live_nodes: self.live_nodes,
+            payload,
+        })
+    }
+}
+
+/// The input that records an outcome. Only a record with a provider's id stores `id`.
+fn record(record: DeliveryRecorded, id: Option<MessageId>) -> Box<Input> {
+    report(Act::RecordDelivery(record), id)
+}
+
+/// The input that removes a target.
+fn removal(state: &TargetState, why: TargetRemoval) -> Box<Input> {
+    let remove = RemoveDeliveryTarget { kind: state.target.kind, id: Some(state.id), device: None, why };
+    report(Act::RemoveDeliveryTarget(remove), None)
+}
+
+fn report(act: Act, id: Option<MessageId>) -> Box<Input> {
+    let id = id.unwrap_or_else(|| MessageId(String::new()));
+    Box::new(Input::Request(ActRequest { by: Actor::System, id, after: None, act }))
+}
+
+impl Worker {
+    /// Takes the next step for every target that has no attempt in flight.
+    pub(crate) fn run_deliveries(&mut self, journal: &mut OpenJournal) {
+        if !journal.session().is_some_and(Session::has_had_targets) || journal.gauge.is_quarantined() {
+            return;
+        }
+        let mut deliveries = std::mem::take(&mut journal.deliveries);
+        journal.session().into_iter().for_each(|session| deliveries.match_targets(session));
+        for run in deliveries.runs() {
+            self.advance_run(journal, run);
+        }
+        journal.deliveries = deliveries;
+        journal.session().into_iter().for_each(|session| self.pending_gauges.update(session));
+    }
+
+    fn advance_run(&mut self, journal: &mut OpenJournal, run: &mut Run) {
+        if run.status == Status::InFlight {
+            return;
+        }
+        let blocked = Status::Holding(self.now().plus(limits::REPEAT_AFTER));
+        if run.report.as_deref().is_some_and(|report| !self.append_report(journal, report)) {
+            run.status = blocked;
+            return;
+        }
+        run.report = None;
+        let plan = self.plan(journal, run);
+        if journal.stage.is_leaving() && !matches!(plan, Plan::Idle | Plan::Wait(_)) {
+            // If it is too late to keep the session, its stored wake-up loads it again.
+            journal.stage.advance(Trigger::Input);
+            if journal.stage.is_leaving() {
+                return;
+            }
+        }
+        run.status = match plan {
+            Plan::Idle => Status::Idle,
+            Plan::Wait(until) => Status::Waiting(until),
+            Plan::Hold(until) => Status::Holding(until),
+            Plan::AwaitPublication => {
+                self.ensure_claimed(journal);
+                blocked
+            }
+            Plan::Report(report) => {
+                // Its publication leads to the next step. If it cannot be appended now, it is planned again.
+                self.append_report(journal, &report);
+                blocked
+            }
+            Plan::Attempt if self.stopping.is_some() => blocked,
+            Plan::Attempt => self.start_attempt(journal, run).map_or(blocked, |()| Status::InFlight),
+        };
+    }
+
+    fn situation<'a>(&self, journal: &'a OpenJournal, target: TargetId) -> Option<Situation<'a>> {
+        let session = journal.session()?;
+        let (center, now) = (self.shared.centers.current(), self.now());
+        Some(Situation { journal, session, state: session.target(target)?, center, now })
+    }
+
+    fn plan(&self, journal: &OpenJournal, run: &Run) -> Plan {
+        let Some(at) = self.situation(journal, run.target) else { return Plan::Idle };
+        let pending = at.session.pending_deliveries().find(|(state, _)| state.id == run.target);
+        let Some((state, not_before)) = pending else { return Plan::Idle };
+        if at.center.version < at.session.config() {
+            // The destination may be missing only because this node has not loaded its configuration yet.
+            return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));
+        }
+        match state.target.kind {
+            TargetKind::Channel => self.plan_channel(&at, run),
+            TargetKind::Webhook => self.plan_webhook(&at, run),
+            TargetKind::Push | TargetKind::Email => notification::plan(&at, run, not_before),
+        }
+    }
+
+    fn start_attempt(&mut self, journal: &OpenJournal, run: &mut Run) -> Option<()> {
+        let at = self.situation(journal, run.target)?;
+        let sender = Sender {
+            port: self.shared.outside.clone(),
+            session: at.session.id(),
+            service: at.session.service().to_owned(),
+            name: at.state.target.name.clone(),
+            center: at.center.clone(),
+            live_nodes: self.shared.levels.live_nodes(),
+        };
+        let attempt = match at.state.target.kind {
+            TargetKind::Channel => self.attempt_channel(&at, sender)?,
+            TargetKind::Webhook => self.attempt_webhook(&at, run, sender)?,
+            TargetKind::Push | TargetKind::Email => self.attempt_notification(&at, sender)?,
+        };
+        let (key, target) = (journal.key(), run.target);
+        self.wait(
+            async move { Completion::Delivery(key, Box::new(Finished { target, result: attempt.await })) },
+        );
+        Some(())
+    }
+
+    /// Decides and appends a report, bypassing the queue of inputs: it must neither be dropped when the store is
+    /// busy, nor count as a duplicate. Returns false if that is not possible now.
+    fn append_report(&mut self, journal: &mut OpenJournal, report: &Input) -> bool {
+        if !Self::accepts_changes(journal) || journal.stage.is_leaving() {
+            return false;
+        }
+        let now = self.time_of(journal);
+        let Ok(decision) = self.decide(journal, report, now) else { return false };
+        self.append_session(journal, decision.drafts, now);
+        true
+    }
+
+    pub(crate) fn on_delivery_finished(&mut self, journals: &mut Journals, key: &Key, finished: Finished) {
+        let Some(journal) = journals.get_open(key) else { return };
+        let mut deliveries = std::mem::take(&mut journal.deliveries);
+        let run =
+            deliveries.runs().find(|run| run.target == finished.target && run.status == Status::InFlight);
+        if let Some(run) = run {
+            run.status = Status::Holding(self.now());
+            let at = self.situation(journal, finished.target);
+            run.report = at.and_then(|at| match finished.result {
+                AttemptResult::Channel(send, outcome) => self.on_channel_outcome(&at, run, &send, outcome),
+                AttemptResult::Webhook(batch) => self.on_webhook_result(&at, run, batch),
+                AttemptResult::Notification(range, outcome) => {
+                    self.on_notification_outcome(&at, run, range, outcome)
+                }
+            });
+        }
+        journal.deliveries = deliveries;
+        self.run_deliveries(journal);
+        self.after_change(journal);
+    }
+
+    /// Whether the session may become dormant without the usual time of disuse: it has stopped, and waits only
+    /// for its webhooks.
+    pub(crate) fn waits_only_for_webhooks(journal: &OpenJournal) -> bool {
+        journal.deliveries.wake_at().is_some()
+            && journal.session().is_some_and(|own| own.phase() == Phase::Stopped)
+    }
+
+    /// Whether a retry is so near that dormancy is not worth its writes.
+    pub(crate) fn is_retry_near(&self, journal: &OpenJournal) -> bool {
+        journal.deliveries.wake_at().is_some_and(|at| at < self.now().plus(RETRY_IN_MEMORY))
+    }
+
+    /// A session that a wake-up loads for a delivery becomes dormant again as soon as the attempt is over.
+    pub(crate) fn skip_grace_after_wakeup(&self, journal: &mut OpenJournal) {
+        let is_pending =
+            journal.session().is_some_and(|session| session.pending_deliveries().next().is_some());
+        if is_pending && self.wakeups.contains_key(&journal.key()) {
+            journal.used = Time(0);
+        }
+    }
+
+    /// Records the progress of webhooks before a release. Returns how much longer the release may take, because
+    /// requests are running.
+    pub(crate) fn begin_draining(&mut self, journals: &mut Journals) -> Duration {
+        journals.all_open().for_each(|journal| self.run_deliveries(journal));
+        if !journals.all_open().any(|journal| journal.deliveries.has_unrecorded_request()) {
+            return Duration::ZERO;
+        }
+        self.is_draining = true;
+        let over = self.shared.runtime.sleep(Duration::from_millis(DRAIN_FOR));
+        self.wait(async move {
+            over.await;
+            Completion::DrainOver
+        });
+        Duration::from_millis(DRAIN_FOR)
+    }
+}

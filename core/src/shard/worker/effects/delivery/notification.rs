@@ -1,0 +1,128 @@
+//! Sends push notifications and resume email. One attempt covers everything that the customer has not read; the
+//! session decides when one is due.
+
+use std::sync::Arc;
+
+use super::backoff::{BACKOFF_MAX, Backoff};
+use super::run::Run;
+use super::source::{EventSource, unreadable};
+use super::{AttemptResult, Plan, Sender, Situation, meter, record, removal};
+use crate::session::Reader;
+use crate::session::event::{
+    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
+};
+use crate::session::input::Input;
+use crate::shard::api::messaging::delivery::{Cause, Notification, Outcome, Payload};
+use crate::shard::worker::Worker;
+use crate::store::rows::{Pending, ReadError};
+use crate::types::{Seq, Time};
+
+/// Milliseconds for which a notification is retried.
+const RETRY_FOR: u64 = 86_400_000;
+/// The latest events that a notification examines.
+const NOTIFICATION_EVENTS: u64 = 1_000;
+
+/// What an attempt covered.
+#[derive(Clone, Copy)]
+pub(super) struct Range {
+    last: Seq,
+    /// The journal's time of the oldest event that no earlier notification covered.
+    since: Option<Time>,
+}
+
+pub(super) fn plan(at: &Situation<'_>, run: &Run, not_before: Time) -> Plan {
+    let due = at.worker_time(not_before).max(run.retry_at);
+    if at.now < due {
+        Plan::Wait(due)
+    } else if at.is_published() {
+        Plan::Attempt
+    } else {
+        Plan::AwaitPublication
+    }
+}
+
+/// Adds the events above `after` that the reader sees, and their authors.
+async fn fill(
+    notification: &mut Notification,
+    (source, reader): (&EventSource, Option<&Reader>),
+    after: Seq,
+) -> Result<(), ReadError> {
+    let Some(reader) = reader else { return Ok(()) };
+    let last = notification.pending_seq;
+    let mut events = source.range((after.max(Seq(last.0.saturating_sub(NOTIFICATION_EVENTS))), last)).await?;
+    events.retain(|event| reader.may_see(event));
+    notification.authors = source.authors((&notification.conversation, reader), &events).await?;
+    notification.events = events;
+    Ok(())
+}
+
+impl Worker {
+    pub(super) fn attempt_notification(
+        &self,
+        at: &Situation<'_>,
+        sender: Sender,
+    ) -> Option<Pending<AttemptResult>> {
+        let (state, source) = (at.state, self.event_source(at.journal));
+        let reader = at.session.reader(&Actor::Party(state.target.party?), false).ok();
+        let after = state.sent_seq;
+        let mut notification = Box::new(Notification {
+            conversation: Arc::new(at.session.clone()),
+            target_id: state.id,
+            target: state.target.clone(),
+            sent_seq: state.sent_seq,
+            pending_seq: state.pending_seq,
+            events: Vec::new(),
+            authors: std::collections::BTreeMap::new(),
+            secret: self.shared.secret,
+        });
+        Some(Box::pin(async move {
+            let filled = fill(&mut notification, (&source, reader.as_ref()), after).await;
+            let oldest = notification.events.iter().find(|event| event.seq > notification.sent_seq);
+            let range = Range { last: notification.pending_seq, since: oldest.map(|event| event.at) };
+            let outcome = match filled {
+                Err(error) => unreadable(&error),
+                Ok(()) if range.since.is_none() => Outcome::Skipped(DeliveryReason::Cancelled),
+                Ok(()) if notification.target.kind == TargetKind::Email => {
+                    sender.send(Payload::Email(notification)).await
+                }
+                Ok(()) => sender.send(Payload::Push(notification)).await,
+            };
+            AttemptResult::Notification(range, outcome)
+        }))
+    }
+
+    pub(super) fn on_notification_outcome(
+        &self,
+        at: &Situation<'_>,
+        run: &mut Run,
+        range: Range,
+        outcome: Outcome,
+    ) -> Option<Box<Input>> {
+        let ended = |seq: Seq, outcome: DeliveryOutcome, cause: Option<Cause>| {
+            let (reason, code) = cause.map_or((None, None), |cause| (Some(cause.reason), cause.code));
+            Some(record(
+                DeliveryRecorded { reason, code, ..DeliveryRecorded::new(at.state.id, seq, outcome) },
+                None,
+            ))
+        };
+        let since = range.since.map_or(at.now, |since| at.worker_time(since));
+        let backoff = Backoff { since, retry_for: RETRY_FOR, max: BACKOFF_MAX };
+        match outcome {
+            Outcome::Sent(sent) => ended(sent.up_to.unwrap_or(range.last), DeliveryOutcome::Sent, None),
+            Outcome::NoMoreParts => ended(range.last, DeliveryOutcome::Sent, None),
+            Outcome::Failed(cause) => ended(range.last, DeliveryOutcome::Failed, Some(cause)),
+            Outcome::Skipped(reason) => ended(range.last, DeliveryOutcome::Skipped, Some(reason.into())),
+            Outcome::Gone => Some(removal(at.state, TargetRemoval::Gone)),
+            Outcome::Retry { .. } | Outcome::Deferred { .. } | Outcome::Unknown
+                if backoff.is_expired(at.now) =>
+            {
+                ended(range.last, DeliveryOutcome::Failed, Some(DeliveryReason::Expired.into()))
+            }
+            Outcome::Retry { .. } | Outcome::Deferred { .. } | Outcome::Unknown => {
+                meter::count(at.state.target.kind, &at.state.target.name, "retrying");
+                run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());
+                None
+            }
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! What the worker keeps in memory about each target of an open session. All of it may be lost. Times are the
+//! worker's.
+
+use crate::session::Session;
+use crate::session::event::{TargetId, TargetKind};
+use crate::session::input::Input;
+use crate::shard::worker::journal::OpenJournal;
+use crate::types::{Seq, Time};
+
+/// The targets of one session.
+#[derive(Debug, Default)]
+pub struct Deliveries(Vec<Run>);
+
+#[derive(Debug)]
+pub(super) struct Run {
+    pub(super) target: TargetId,
+    kind: TargetKind,
+    pub(super) status: Status,
+    /// An outcome that is not appended yet.
+    pub(super) report: Option<Box<Input>>,
+    /// No attempt is made before this time.
+    pub(super) retry_at: Time,
+    pub(super) webhook: WebhookProgress,
+    pub(super) channel: ChannelPace,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Status {
+    Idle,
+    InFlight,
+    /// Until this time; the session may become dormant.
+    Waiting(Time),
+    /// Until this time at the latest; the session stays in memory.
+    Holding(Time),
+}
+
+/// What a webhook has accepted beyond its last record.
+#[derive(Debug, Default)]
+pub(super) struct WebhookProgress {
+    /// All events up to this one were accepted, or are not for the webhook.
+    pub(super) cursor: Seq,
+    /// The number of accepted events.
+    pub(super) unrecorded: usize,
+    /// When the last attempt ended.
+    pub(super) last_attempt: Time,
+}
+
+/// What delays a channel's next request.
+#[derive(Debug, Default)]
+pub(super) struct ChannelPace {
+    /// The position and part that `retry_at` applies to.
+    pub(super) retried: (Seq, u32),
+    /// The message whose receipt is awaited, and until when.
+    pub(super) receipt: Option<(Seq, Time)>,
+    /// When the customer was last shown that somebody is typing.
+    pub(super) typing_since: Option<Time>,
+}
+
+impl Deliveries {
+    /// Adds runs for new targets, and drops those of removed ones.
+    pub(super) fn match_targets(&mut self, session: &Session) {
+        self.0.retain(|run| session.target(run.target).is_some());
+        for state in session.targets() {
+            if self.0.iter().all(|run| run.target != state.id) {
+                self.0.reserve_exact(1);
+                self.0.push(Run {
+                    target: state.id,
+                    kind: state.target.kind,
+                    status: Status::Idle,
+                    report: None,
+                    retry_at: Time(0),
+                    webhook: WebhookProgress::default(),
+                    channel: ChannelPace::default(),
+                });
+            }
+        }
+    }
+
+    pub(super) fn runs(&mut self) -> impl Iterator<Item = &mut Run> {
+        self.0.iter_mut()
+    }
+
+    pub(super) fn channel(&mut self) -> Option<&mut Run> {
+        self.runs().find(|run| run.kind == TargetKind::Channel)
+    }
+
+    /// Whether a delivery keeps the session in memory.
+    pub fn is_busy(&self) -> bool {
+        self.0.iter().any(|run| matches!(run.status, Status::InFlight | Status::Holding(_)))
+    }
+
+    /// When the next step is due.
+    pub fn wake_at(&self) -> Option<Time> {
+        let due = |run: &Run| match run.status {
+            Status::Waiting(at) | Status::Holding(at) => Some(at),
+            Status::Idle | Status::InFlight => None,
+        };
+        self.0.iter().filter_map(due).min()
+    }
+
+    /// Whether a customer could get a duplicate if this owner ended now. A webhook's consumer drops duplicates.
+    pub fn has_unrecorded_request(&self) -> bool {
+        self.0.iter().any(|run| run.kind != TargetKind::Webhook && run.is_unrecorded())
+    }
+}
+
+impl Run {
+    fn is_unrecorded(&self) -> bool {
+        self.status == Status::InFlight || self.report.is_some()
+    }
+}
+
+impl OpenJournal {
+    /// Whether a request to the channel has started and its outcome is not appended yet. Its receipt or echo
+    /// can arrive before the provider's id is known.
+    pub fn is_sending(&self) -> bool {
+        self.deliveries.0.iter().any(|run| run.kind == TargetKind::Channel && run.is_unrecorded())
+    }
+}

@@ -1,0 +1,99 @@
+//! Event webhooks: posting a conversation's events again after their delivery has failed.
+
+use axum::Json;
+use axum::extract::Path;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::center::StaffRole;
+use crate::edge::auth::Staff;
+use crate::edge::http::Body;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::json::enums::DeliveryReasonJson;
+use crate::json::errors::{Code, Problem};
+use crate::session::Refusal;
+use crate::session::event::MESSAGING_LEVEL;
+use crate::shard::api::StaffRouter;
+use crate::shard::api::messaging::replay::Replayed;
+use crate::types::{Seq, SessionId};
+
+pub(super) fn routes() -> Routes {
+    handlers![replay_webhook]
+}
+
+/// The conversation to replay.
+#[derive(Deserialize, ToSchema)]
+struct ReplayWebhook {
+    session: String,
+    /// The `seq` of the first event to consider. By default 1.
+    from: Option<u64>,
+}
+
+/// How far a replay got.
+#[derive(Serialize, ToSchema)]
+struct WebhookReplayed {
+    /// The number of events that the webhook accepted.
+    sent: u32,
+    /// The `from` with which to continue; null if the replay is complete.
+    #[schema(required)]
+    next: Option<u64>,
+    /// Present if the webhook did not accept the event `next`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    reason: Option<DeliveryReasonJson>,
+    /// The HTTP status with which it responded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    code: Option<String>,
+}
+
+/// Post a conversation's events to a webhook again
+///
+/// Admins only. The events keep their `webhook-id`, so repeating the call is harmless. One call posts for about
+/// five seconds and stops at the first error; repeat it with `from` set to `next` until that is null. The
+/// conversation is then no longer listed under `GET /v1/records?undelivered=NAME`.
+#[utoipa::path(post, path = "/v1/webhooks/{name}/replay", tag = "records", request_body = ReplayWebhook,
+    responses((status = 200, body = WebhookReplayed), (status = 404, description = "no_webhook, no_session"),
+        (status = 409, description = "level_too_low")))]
+async fn replay_webhook(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Path(name): Path<String>,
+    Body(body): Body<ReplayWebhook>,
+) -> Result<Json<WebhookReplayed>, Problem> {
+    let invalid = || Problem::malformed("session", "`session` must be a session ID.");
+    let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
+    let replayed = replay(&*router.0, &caller, name, (session, Seq(body.from.unwrap_or(1)))).await;
+    shared.audit(caller.name(), "webhook_replay", session.to_string(), replayed.is_ok());
+    let Replayed { sent, next, error } = replayed?;
+    let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
+    Ok(Json(WebhookReplayed { sent, next: next.map(|seq| seq.0), reason, code }))
+}
+
+async fn replay(
+    router: &dyn StaffRouter,
+    caller: &Staff,
+    name: String,
+    (session, from): (SessionId, Seq),
+) -> Result<Replayed, Problem> {
+    let center = router.center();
+    if !caller.is(StaffRole::Admin) {
+        return Err(Code::NotAllowed.into());
+    }
+    if center.level < MESSAGING_LEVEL {
+        return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL }.into());
+    }
+    let subscription = center.subscription(&name).ok_or(Code::NoWebhook)?;
+    let summary = router.summary(caller.who.clone(), session).await?;
+    if !subscription.covers(&summary.head.service) {
+        return Err(Problem::malformed(
+            "session",
+            "`session` must belong to one of the webhook's `services`.",
+        ));
+    }
+    if from > summary.seq.next() {
+        return Err(Problem::malformed("from", "`from` must not be beyond the conversation's last event."));
+    }
+    Ok(router.replay_webhook(name, summary.head, from).await?)
+}
