@@ -1,12 +1,14 @@
 //! `cargo xtask demo`: builds Holdfast, starts one node with the demo contact center and prints where to chat. Never
 //! touches a store outside of the build folder unless told to.
 
+use std::net::{Ipv4Addr, SocketAddr};
 use std::os::unix::process::CommandExt as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 
+use crate::providers::{self, Simulator};
 use crate::step;
 
 /// Where the example flows are tried.
@@ -19,6 +21,9 @@ const FLOWS: &str = "
 Emails and CRM requests are printed here.
 ";
 
+/// The files in `config` that `--channels` joins with the simulator's tables.
+const CHANNELS_CENTER: [&str; 4] = ["demo.toml", "demo-flow.toml", "demo-routing.toml", "demo-channels.toml"];
+
 /// Build Holdfast, start one node with demo agents, and print where to chat.
 #[derive(Debug, clap::Args)]
 #[command(
@@ -27,6 +32,7 @@ Emails and CRM requests are printed here.
 
 Examples:
   cargo xtask demo
+  cargo xtask demo --channels
   cargo xtask demo -- --public 0.0.0.0:7080"
 )]
 pub struct Args {
@@ -36,6 +42,12 @@ pub struct Args {
     /// Run the example flows, with a bot, a CRM and a mail server, instead of the demo services; needs Python
     #[arg(long)]
     flows: bool,
+    /// Add WhatsApp, SMS and the other messaging channels, with simulated providers and a phone page
+    #[arg(long, conflicts_with = "flows")]
+    channels: bool,
+    /// Port of the phone page; after changing it, start with --fresh
+    #[arg(long, default_value_t = 7090, value_name = "PORT")]
+    phone_port: u16,
     /// Start with an empty store
     #[arg(long)]
     fresh: bool,
@@ -54,10 +66,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         build.arg("--release");
     }
     step::run("build (the first build takes several minutes)", &mut build)?;
-    let data = args
-        .data
-        .clone()
-        .unwrap_or_else(|| step::target().join(if args.flows { "demo-flows" } else { "demo" }));
+    let name = match (args.flows, args.channels) {
+        (true, _) => "demo-flows",
+        (false, true) => "demo-channels",
+        (false, false) => "demo",
+    };
+    let data = args.data.clone().unwrap_or_else(|| step::target().join(name));
     if args.fresh && data.exists() {
         std::fs::remove_dir_all(&data).with_context(|| format!("{} cannot be removed", data.display()))?;
     }
@@ -65,6 +79,9 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut node = Command::new(step::target().join(profile).join("holdfast"));
     node.args(["serve", "--log-format", "text", "--log-level", "warn", "--data"]);
     node.arg(&data);
+    if args.channels {
+        return run_with_channels(args, node, &providers::build(profile)?);
+    }
     if args.flows {
         let systems = Command::new("python3").arg(step::root().join("config/flows.example.py")).spawn();
         systems.context("the bot of the example flows needs python3")?;
@@ -75,4 +92,33 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     node.args(&args.serve).current_dir(step::root());
     Err(node.exec()).context("the node cannot be started")
+}
+
+/// Runs the node as a child, because the simulator ends with this process.
+fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow::Result<()> {
+    let simulator = Simulator::start(simulator, args.phone_port, 1)?;
+    let mut center = String::new();
+    for name in CHANNELS_CENTER {
+        center.push_str(&std::fs::read_to_string(step::root().join("config").join(name))?);
+    }
+    center.push_str(&simulator.text("config?service=inbox", None)?);
+    let file = std::path::absolute(step::target().join("demo-channels.toml"))?;
+    std::fs::write(&file, center).with_context(|| format!("cannot write {}", file.display()))?;
+    simulator.connect([listener(args, "--public", 7080)])?;
+    println!("\n  Write as a customer    http://{}/", simulator.address);
+    println!(
+        "  Answer as an agent     http://{}/   ann, password holdfast-demo\n",
+        listener(args, "--staff", 7081)
+    );
+    node.arg("--center").arg(file).args(&args.serve).current_dir(step::root());
+    let status = node.status().context("the node cannot be started")?;
+    ensure!(status.success(), "the node exited ({status})");
+    Ok(())
+}
+
+/// The loopback address of a listener, which the arguments for `holdfast serve` may have moved.
+fn listener(args: &Args, flag: &str, default: u16) -> SocketAddr {
+    let mut words = args.serve.iter().flat_map(|argument| argument.split('='));
+    let given = words.find(|word| *word == flag).and_then(|_| words.next()?.parse::<SocketAddr>().ok());
+    (Ipv4Addr::LOCALHOST, given.map_or(default, |address| address.port())).into()
 }

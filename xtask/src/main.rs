@@ -9,6 +9,7 @@ mod demo;
 mod drill;
 mod k8s;
 mod load;
+mod providers;
 mod step;
 mod test;
 
@@ -28,6 +29,8 @@ Examples:
 enum Task {
     /// Build Holdfast, start one node with demo agents, and print its URLs.
     Demo(demo::Args),
+    /// Simulate messaging providers, push services and a webhook consumer on loopback.
+    Providers(providers::Args),
     /// Run all tests: unit, property, repository checks, end-to-end and browser.
     Test(test::Args),
     /// Build the web pages (type check, lint, tests, size limits) into web/dist, which is committed.
@@ -65,6 +68,7 @@ enum Task {
 fn main() -> anyhow::Result<()> {
     match Task::parse() {
         Task::Demo(args) => demo::run(&args),
+        Task::Providers(args) => providers::run(&args),
         Task::Test(args) => test::run(&args),
         Task::Web(args) => test::web::run(&args),
         Task::Corpus(args) => corpus::run(&args),

@@ -14,13 +14,14 @@ pub mod report;
 mod sends;
 pub mod server;
 mod sockets;
+mod webhooks;
 
 use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Context as _;
 
-use crate::step;
+use crate::{providers, step};
 
 /// Measure what the node takes of this machine.
 #[derive(Debug, clap::Args)]
@@ -34,6 +35,8 @@ Examples:
   cargo xtask bench sockets --count 9000
   cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses them
   cargo xtask bench parked --count 100000
+  cargo xtask bench inbound --rate 1000
+  cargo xtask bench dead-webhook --count 100000
   cargo xtask bench long --count 50 --events 100000
   cargo xtask bench floor --rounds 5
   cargo xtask bench pace --minutes 10 --sessions 2000"
@@ -60,6 +63,10 @@ enum What {
     Dormant(dormant::Args),
     /// Memory of 100,000 parked conversations, and the time from a message to the offer
     Parked(parked::Args),
+    /// Latency of 1,000 signed provider webhooks a second
+    Inbound(webhooks::InboundArgs),
+    /// Memory that an unreachable event webhook adds to 100,000 dormant conversations
+    DeadWebhook(webhooks::DeadArgs),
     /// Open time and memory of sessions with 100,000 events
     Long(long::Args),
     /// Sends on Cassandra, compared with a baseline server that does one prepared insert per send
@@ -72,6 +79,9 @@ enum What {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     if !args.no_build {
         step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
+        if matches!(args.what, What::Inbound(_) | What::DeadWebhook(_)) {
+            providers::build("release")?;
+        }
     }
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
     let report = match &args.what {
@@ -79,6 +89,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Sockets(args) => sockets::run(args),
         What::Dormant(args) => dormant::run(args),
         What::Parked(args) => parked::run(args),
+        What::Inbound(args) => webhooks::inbound(args),
+        What::DeadWebhook(args) => webhooks::dead(args),
         What::Long(args) => long::run(args),
         What::Floor(args) => floor::run(args),
         What::Pace(args) => pace::run(args),

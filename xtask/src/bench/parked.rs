@@ -19,7 +19,7 @@ use crate::load::center::{PASSWORD, PREFIX};
 const WRITERS: u64 = 32;
 /// The longest wait for dormancy or for an offer.
 const PATIENCE: Duration = Duration::from_secs(300);
-const SETTINGS: [(&str, &str); 1] = [("HOLDFAST_CREATE__PER_NODE", "0")];
+pub const SETTINGS: [(&str, &str); 1] = [("HOLDFAST_CREATE__PER_NODE", "0")];
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -32,7 +32,7 @@ pub struct Args {
 }
 
 /// A parked conversation and its customer's token.
-struct Parked {
+pub struct Parked {
     path: String,
     token: String,
 }
@@ -40,7 +40,7 @@ struct Parked {
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("parked");
     machine::note_load(&mut report)?;
-    let (center, data) = (center()?, folder().join("parked"));
+    let (center, data) = (center("parked")?, folder().join("parked"));
     Server::start_with(&data, &center, (true, &SETTINGS))?.kill()?;
     let server = start(&data, &center)?;
     let empty = settled_memory(server.pid())?;
@@ -66,8 +66,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-fn center() -> anyhow::Result<Center> {
-    let center = Center::write("parked", 1, 10)?;
+pub fn center(name: &str) -> anyhow::Result<Center> {
+    let center = Center::write(name, 1, 10)?;
     let mut text = std::fs::read_to_string(&center.file)?;
     write!(
         text,
@@ -92,7 +92,7 @@ fn text(value: &Value) -> anyhow::Result<String> {
     value.as_str().map(str::to_owned).context("a field of the response is missing")
 }
 
-fn fill(server: &Server, center: &Center, count: u64) -> anyhow::Result<Vec<Parked>> {
+pub fn fill(server: &Server, center: &Center, count: u64) -> anyhow::Result<Vec<Parked>> {
     eprintln!("--- parking {count} conversations");
     std::thread::scope(|scope| {
         let share = |writer: u64| (count + writer) / WRITERS;

@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, ensure};
 
 use crate::cassandra::State;
-use crate::step;
+use crate::{providers, step};
 use plan::Plan;
 use store::Store;
 use whole::Cluster;
@@ -113,6 +113,14 @@ impl Program {
             return Ok(std::path::absolute(binary)?);
         }
         self.build("build holdfast", &[])
+    }
+
+    /// The provider simulator: the one beside `--binary`, or else a new build.
+    pub fn simulator(&self) -> anyhow::Result<PathBuf> {
+        match &self.binary {
+            Some(binary) => Ok(std::path::absolute(binary)?.with_file_name(providers::BINARY)),
+            None => providers::build(if self.debug { "debug" } else { "release" }),
+        }
     }
 
     /// Builds one that pretends to be a later release, and keeps it beside the other.

@@ -2,6 +2,7 @@
 //! times and failures; whether every message is there is the verdict of `holdfast load`, which must be ok.
 
 mod address;
+mod channels;
 mod cut;
 mod growth;
 pub mod nemesis;
@@ -38,6 +39,8 @@ pub struct Args {
 enum What {
     /// Measure failover pauses while nodes are killed, frozen, restarted, added and removed
     Takeover(Takeover),
+    /// Verify messaging channels and event webhooks while nodes are killed and providers misbehave
+    Channels(channels::Args),
     /// Run `holdfast drill` as an operator would
     Shipped(crate::test::drill::Args),
 }
@@ -113,6 +116,7 @@ fn folder() -> PathBuf {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Takeover(args) => takeover(args)?,
+        What::Channels(args) => channels::run(args)?,
         What::Shipped(args) => return crate::test::drill::run(args),
     };
     if report.is_missed() {

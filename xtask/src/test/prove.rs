@@ -48,6 +48,7 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
         ("fuzzing", format!("xtask fuzz --seconds {seconds}")),
         ("on real Cassandra", "xtask test --only-cassandra --long".to_owned()),
         ("drills as shipped", "xtask drill shipped".to_owned()),
+        ("messaging channels", "xtask drill channels".to_owned()),
         ("random fault injection", format!("xtask nemesis --minutes {minutes} --cassandra 3")),
     ]
 }

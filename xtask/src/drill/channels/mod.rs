@@ -1,0 +1,190 @@
+//! `cargo xtask drill channels`: customers write on every channel while nodes are killed and the providers
+//! misbehave. The journals are then compared with what the phones and a webhook consumer received.
+
+mod staff;
+mod traffic;
+mod verdict;
+
+use std::fmt::Write as _;
+use std::path::Path;
+use std::sync::atomic::Ordering::Relaxed;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use serde_json::{Value, json};
+
+use super::{folder, stage};
+use crate::bench::machine::{now, pause};
+use crate::bench::report::{Bound, Report};
+use crate::cluster::whole::Cluster;
+use crate::cluster::{Program, key, ready};
+use crate::providers::Simulator;
+use staff::Staff;
+use traffic::{Sent, Traffic};
+use verdict::Evidence;
+
+const NODES: u8 = 3;
+/// The time that the cluster runs undisturbed between two kills.
+const CALM: Duration = Duration::from_secs(15);
+/// How long a killed node stays down.
+const DOWN: Duration = Duration::from_secs(5);
+/// The longest wait for deliveries to finish after the faults have ended.
+const DRAIN: Duration = Duration::from_secs(600);
+/// The event types that the consumer subscribes to.
+const EVENTS: [&str; 4] = ["created", "message", "closed", "stopped"];
+/// The probability of each fault, per request.
+const PROVIDER_FAULTS: [(&str, f64); 8] = [
+    ("throttle", 0.05),
+    ("server_error", 0.02),
+    ("disconnect", 0.03),
+    ("timeout", 0.01),
+    ("undeliverable", 0.01),
+    ("no_receipts", 0.1),
+    ("reorder_receipts", 0.2),
+    ("duplicate_webhook", 0.2),
+];
+const CONSUMER_FAULTS: [(&str, f64); 3] = [("server_error", 0.05), ("disconnect", 0.03), ("timeout", 0.005)];
+
+/// Nodes die while providers throttle, time out and send duplicates.
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "The simulator's binary must be beside --binary. The node logs, and the evidence of a failed run, are
+in target/drill/channels. To use an existing Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a
+message was lost, duplicated without a mark, or reordered.
+
+Examples:
+  cargo xtask drill channels
+  cargo xtask drill channels --minutes 1 --debug"
+)]
+pub struct Args {
+    /// How long customers write and nodes are killed
+    #[arg(long, default_value_t = 10)]
+    minutes: u32,
+    /// Customers who write at the same time on each channel, one message a second each
+    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=50))]
+    customers: u32,
+    /// Seed of the providers' faults
+    #[arg(long, default_value_t = 1)]
+    seed: u64,
+    #[command(flatten)]
+    program: Program,
+}
+
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    let (binary, home) = (args.program.get()?, folder().join("channels"));
+    let simulator = Simulator::start(&args.program.simulator()?, 0, args.seed)?;
+    std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
+    let length = Duration::from_secs(u64::from(args.minutes) * 60);
+    let (store, _cassandra) = stage::store(1, length)?;
+    store.prepare(&binary, true)?;
+    let file = home.join("center.toml");
+    let key = write_center(&binary, &simulator, &file)?;
+    let (guard, _) = stage::settle(stage::draw(home.join("cluster"), (binary, store), NODES)?, &file)?;
+    let nodes = &guard.0.plan.nodes;
+    simulator.connect(nodes.iter().map(|node| node.public()))?;
+    let staff = Staff::new(nodes.iter().map(|node| node.staff()).collect(), key);
+
+    let listed = simulator.json("channels", None)?;
+    let channels: Vec<&str> = items(&listed["channels"]).iter().map(|own| text(&own["channel"])).collect();
+    set_faults(&simulator, &channels, 1.0)?;
+    let traffic = Traffic::new(&simulator, &staff);
+    let (kills, sent) = traffic.run_during(&channels, args.customers, || {
+        let kills = kill_nodes(&guard.0, &traffic, length)?;
+        eprintln!("--- the faults end; finishing the conversations");
+        set_faults(&simulator, &channels, 0.0).map(|()| kills)
+    })?;
+
+    let evidence = collect(&simulator, &staff, sent)?;
+    let mut report = Report::new("channels");
+    report.bounded("nodes killed", f64::from(kills), ("kills", Bound::Least(1.0)));
+    verdict::judge(&evidence, &mut report);
+    let faults = simulator.json("faults", None)?;
+    let injected = items(&faults["faults"]).iter().filter_map(|fault| fault["occurred"].as_f64()).sum();
+    report.headline("provider and consumer faults", injected, "faults");
+    if report.is_missed() {
+        std::fs::write(home.join("evidence.json"), evidence.json().to_string())?;
+    }
+    report.finish(&folder(), false)?;
+    Ok(report)
+}
+
+/// Returns the API key that replies.
+fn write_center(binary: &Path, simulator: &Simulator, file: &Path) -> anyhow::Result<String> {
+    let (key, hash) = key::generate(binary)?;
+    let mut center = format!(
+        "[unit.drill]\ntitle = \"Drill\"\n\n[queue.drill]\nunit = \"drill\"\nlimit = 100000\n\n\
+         [service.inbox]\nunit = \"drill\"\nqueue = \"drill\"\nasync = true\n\n\
+         [key.desk]\nroles = [\"supervisor\"]\nunits = [\"drill\"]\nkey_sha256 = \"{hash}\"\n\n"
+    );
+    center.push_str(&simulator.text("config?service=inbox", None)?);
+    center.push_str(&simulator.text("config/consumer", None)?);
+    writeln!(center, "events = {}\naudience = \"staff\"", json!(EVENTS))?;
+    std::fs::write(file, center)?;
+    Ok(key)
+}
+
+fn set_faults(simulator: &Simulator, channels: &[&str], scale: f64) -> anyhow::Result<()> {
+    let providers = channels.iter().flat_map(|channel| PROVIDER_FAULTS.map(|fault| (*channel, fault)));
+    let mut all = providers.chain(CONSUMER_FAULTS.map(|fault| ("consumer", fault)));
+    all.try_for_each(|(target, (fault, probability))| simulator.set_fault(target, fault, probability * scale))
+}
+
+/// Kills and restarts each node in turn. Returns the number of kills.
+fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> anyhow::Result<u32> {
+    let (began, mut kills) = (now(), 0);
+    for number in (1..=NODES).cycle() {
+        pause(CALM);
+        if began.elapsed() >= length || traffic.is_stopped() {
+            break;
+        }
+        let (written, replies) = (traffic.written.load(Relaxed), traffic.replies.load(Relaxed));
+        let (elapsed, total) = (began.elapsed().as_secs(), length.as_secs());
+        eprintln!("--- {elapsed} of {total} s, {written} messages in, {replies} out: kill node {number}");
+        cluster.node(number)?.kill()?;
+        kills += 1;
+        pause(DOWN);
+        cluster.start(number)?;
+        ready::at_work(cluster)?;
+    }
+    Ok(kills)
+}
+
+/// Waits until every conversation has stopped and the consumer knows it, and reads what everyone has.
+fn collect(simulator: &Simulator, staff: &Staff, sent: Sent) -> anyhow::Result<Evidence> {
+    let (began, sessions) = (now(), staff.sessions("")?);
+    let consumer = loop {
+        let requests = items(&simulator.json("consumer", None)?["requests"]).to_vec();
+        let bodies = requests.iter().map(|request| &request["body"]["data"]);
+        let stopped: Vec<_> = bodies.filter(|data| data["event"]["type"] == "stopped").collect();
+        let waiting =
+            sessions.iter().filter(|own| !stopped.iter().any(|data| data["session"] == **own)).count();
+        if waiting == 0 || began.elapsed() > DRAIN {
+            break requests;
+        }
+        eprintln!("    {waiting} of {} conversations still have deliveries", sessions.len());
+        pause(Duration::from_secs(5));
+    };
+    eprintln!("--- comparing {} conversations with the phones and the consumer", sessions.len());
+    let mut evidence = Evidence { sent, consumer, ..Evidence::default() };
+    for session in sessions.into_iter().rev() {
+        let events = items(&staff.get(&format!("/v1/sessions/{session}/transcript"))?["events"]).to_vec();
+        evidence.journals.push((session, events));
+    }
+    for phone in evidence.sent.phones.keys() {
+        let shown = simulator.json(&format!("phones/{phone}"), None)?;
+        let arrived = items(&shown["messages"]).iter().filter(|own| own["from_business"] == true);
+        let arrived = arrived.filter(|message| message["status"] != "failed");
+        let words = arrived.flat_map(|message| text(&message["text"]).split_whitespace().map(str::to_owned));
+        evidence.received.insert(phone.clone(), words.collect());
+    }
+    evidence.rejections = items(&simulator.json("rejections", None)?["rejections"]).to_vec();
+    Ok(evidence)
+}
+
+fn items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}

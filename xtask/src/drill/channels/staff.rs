@@ -1,0 +1,63 @@
+//! The staff API as a client sees it: a request is retried at the next node until one responds.
+
+use std::net::SocketAddr;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
+
+use anyhow::ensure;
+use serde_json::Value;
+
+use super::{items, text};
+use crate::bench::machine::{now, pause};
+use crate::bench::server::http::Client;
+
+/// The longest outage that a request survives.
+const PATIENCE: Duration = Duration::from_secs(120);
+
+pub struct Staff {
+    nodes: Vec<SocketAddr>,
+    key: String,
+    next: AtomicUsize,
+}
+
+impl Staff {
+    pub fn new(nodes: Vec<SocketAddr>, key: String) -> Self {
+        Self { nodes, key, next: AtomicUsize::new(0) }
+    }
+
+    /// The status and body of the first response that is not a temporary error.
+    pub fn request(&self, path: &str, body: Option<&Value>) -> anyhow::Result<(u16, Value)> {
+        let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(Value::to_string));
+        let began = now();
+        loop {
+            let node = self.nodes[self.next.fetch_add(1, Ordering::Relaxed) % self.nodes.len()];
+            let ask = |mut client: Client| client.ask(method, path, (Some(&self.key), body.as_deref()));
+            let failure = match Client::connect(node).and_then(ask) {
+                Ok(answer) if answer.status < 500 && answer.status != 429 => {
+                    return Ok((answer.status, serde_json::from_str(&answer.body).unwrap_or_default()));
+                }
+                Ok(answer) => answer.body,
+                Err(error) => error.to_string(),
+            };
+            ensure!(began.elapsed() < PATIENCE, "{method} {path} failed for {PATIENCE:?}: {failure}");
+            pause(Duration::from_millis(100));
+        }
+    }
+
+    pub fn get(&self, path: &str) -> anyhow::Result<Value> {
+        let (status, body) = self.request(path, None)?;
+        ensure!(status == 200, "GET {path}: {status} {body}");
+        Ok(body)
+    }
+
+    /// The conversations that match a filter of the records list, newest first.
+    pub fn sessions(&self, filter: &str) -> anyhow::Result<Vec<String>> {
+        let (mut sessions, mut cursor) = (Vec::new(), String::new());
+        loop {
+            let page = self.get(&format!("/v1/records?limit=500{filter}{cursor}"))?;
+            sessions.extend(items(&page["records"]).iter().map(|record| text(&record["session"]).to_owned()));
+            let Some(next) = page["cursor"].as_str() else { return Ok(sessions) };
+            cursor = format!("&cursor={next}");
+        }
+    }
+}

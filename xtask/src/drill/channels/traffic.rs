@@ -1,0 +1,159 @@
+//! The customers, and the program that replies to them. Every text is one unique word: `in:PHONE:N` from a
+//! customer, and `out:PHONE:N` as its reply.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicBool, AtomicU32};
+use std::thread::ScopedJoinHandle;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use serde_json::json;
+
+use super::staff::Staff;
+use super::{items, text};
+use crate::bench::machine::{now, pause};
+use crate::providers::Simulator;
+
+/// A conversation is closed after this many replies, so that messages race with the close.
+const PER_CONVERSATION: usize = 6;
+/// A new customer takes over after this many messages, so that new threads start during faults too.
+const PER_PHONE: u32 = 18;
+/// A conversation is also closed after this much silence.
+const SILENCE: Duration = Duration::from_secs(10);
+
+/// What the customers and the replying program did.
+#[derive(Default)]
+pub struct Sent {
+    /// The texts of each phone (`CHANNEL/NUMBER`) in order, and whether they were acknowledged.
+    pub phones: BTreeMap<String, Vec<(String, bool)>>,
+    /// The acknowledged replies.
+    pub replies: Vec<String>,
+}
+
+pub struct Traffic<'a> {
+    simulator: &'a Simulator,
+    staff: &'a Staff,
+    pub written: AtomicU32,
+    pub replies: AtomicU32,
+    last_phone: AtomicU32,
+    stopped: AtomicBool,
+    customers_done: AtomicBool,
+}
+
+impl<'a> Traffic<'a> {
+    pub fn new(simulator: &'a Simulator, staff: &'a Staff) -> Self {
+        let (written, replies, last_phone) = Default::default();
+        let (stopped, customers_done) = Default::default();
+        Self { simulator, staff, written, replies, last_phone, stopped, customers_done }
+    }
+
+    /// Whether the traffic has ended, which it does early after an error.
+    pub fn is_stopped(&self) -> bool {
+        self.stopped.load(Relaxed)
+    }
+
+    /// Customers write while `disturb` runs. On return, all conversations are closed.
+    pub fn run_during<T>(
+        &self,
+        channels: &[&str],
+        customers: u32,
+        disturb: impl FnOnce() -> anyhow::Result<T>,
+    ) -> anyhow::Result<(T, Sent)> {
+        std::thread::scope(|scope| {
+            let desk = scope.spawn(|| self.stop_on_error(self.desk()));
+            let seats = channels.iter().flat_map(|channel| (0..customers).map(move |_| *channel));
+            let writers: Vec<_> = seats
+                .map(|channel| scope.spawn(move || self.stop_on_error(self.customers(channel))))
+                .collect();
+            let result = disturb();
+            self.stopped.store(true, Relaxed);
+            let phones: Vec<_> = writers.into_iter().map(join).collect();
+            self.customers_done.store(true, Relaxed);
+            let mut sent = Sent { replies: join(desk)?, ..Sent::default() };
+            for written in phones {
+                sent.phones.extend(written?.phones);
+            }
+            Ok((result?, sent))
+        })
+    }
+
+    fn stop_on_error<T>(&self, result: anyhow::Result<T>) -> anyhow::Result<T> {
+        result.inspect_err(|_| self.stopped.store(true, Relaxed))
+    }
+
+    /// One customer after another on a channel.
+    fn customers(&self, channel: &str) -> anyhow::Result<Sent> {
+        let mut sent = Sent::default();
+        while !self.is_stopped() {
+            let phone = format!("{channel}/{}", self.last_phone.fetch_add(1, Relaxed) + 1);
+            for number in (1..=PER_PHONE).take_while(|_| !self.is_stopped()) {
+                let word = format!("in:{phone}:{number}");
+                let action = json!({"type": "text", "text": word});
+                let answer = self.simulator.request(&format!("phones/{phone}"), Some(&action))?;
+                // 502 means that the provider gave up.
+                ensure!(matches!(answer.status, 200 | 502), "{word}: {} {}", answer.status, answer.body);
+                sent.phones.entry(phone.clone()).or_default().push((word, answer.status == 200));
+                self.written.fetch_add(1, Relaxed);
+                pause(Duration::from_secs(1));
+            }
+        }
+        Ok(sent)
+    }
+
+    /// Serves each conversation that appears in the records, until the customers are done.
+    fn desk(&self) -> anyhow::Result<Vec<String>> {
+        std::thread::scope(|scope| {
+            let (mut known, mut serving, mut replies) = (BTreeSet::new(), Vec::new(), Vec::new());
+            // The list may lag, so it is read a few more times at the end.
+            let mut last_rounds = 5;
+            while last_rounds > 0 {
+                last_rounds -= u32::from(self.customers_done.load(Relaxed));
+                let open = self.staff.sessions("&state=new,open,offline")?;
+                for session in open.into_iter().filter(|session| known.insert(session.clone())) {
+                    serving.push(scope.spawn(move || self.serve(&session)));
+                }
+                for finished in serving.extract_if(.., |thread| thread.is_finished()) {
+                    replies.extend(join(finished)?);
+                }
+                pause(Duration::from_secs(1));
+            }
+            for thread in serving {
+                replies.extend(join(thread)?);
+            }
+            Ok(replies)
+        })
+    }
+
+    /// Replies to each message, then closes. Returns the acknowledged replies.
+    fn serve(&self, session: &str) -> anyhow::Result<Vec<String>> {
+        let (mut replies, mut from, mut last_message) = (Vec::new(), 0, now());
+        while replies.len() < PER_CONVERSATION && last_message.elapsed() < SILENCE {
+            let page = self.staff.get(&format!("/v1/sessions/{session}/events?from={from}&wait=2"))?;
+            from = page["next"].as_u64().context("a page of events has no `next`")?;
+            for event in items(&page["events"]) {
+                let Some(name) = text(&event["text"]).strip_prefix("in:") else { continue };
+                let reply = format!("out:{name}");
+                let body = json!({"id": format!("reply-{}", event["seq"]), "text": reply});
+                let (status, answer) =
+                    self.staff.request(&format!("/v1/sessions/{session}/messages"), Some(&body))?;
+                // WeChat's quota can run out while replies lag behind.
+                ensure!(
+                    status < 300 || answer["code"] == "reply_window_closed",
+                    "{reply}: {status} {answer}"
+                );
+                replies.extend((status < 300).then_some(reply));
+                self.replies.fetch_add(u32::from(status < 300), Relaxed);
+                last_message = now();
+            }
+        }
+        let (status, answer) =
+            self.staff.request(&format!("/v1/sessions/{session}/close"), Some(&json!({"id": "end"})))?;
+        ensure!(status < 300, "cannot close {session}: {status} {answer}");
+        Ok(replies)
+    }
+}
+
+fn join<T>(thread: ScopedJoinHandle<'_, anyhow::Result<T>>) -> anyhow::Result<T> {
+    thread.join().ok().context("a thread of the drill panicked")?
+}

@@ -1,0 +1,241 @@
+//! Compares the journals with what was sent, and with what the phones and the consumer received.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use super::traffic::Sent;
+use super::{EVENTS, text};
+use crate::bench::report::{Bound, Report};
+
+/// How many violations of one kind are printed.
+const SHOWN: usize = 5;
+/// The faults fail about 1% of the replies. Without this bound, failing all of them would pass.
+const DELIVERED_PERCENT: f64 = 95.0;
+
+#[derive(Default)]
+pub struct Evidence {
+    pub sent: Sent,
+    /// Each conversation's events, oldest conversation first.
+    pub journals: Vec<(String, Vec<Value>)>,
+    /// The words that each phone received, in order.
+    pub received: BTreeMap<String, Vec<String>>,
+    /// The consumer's requests, as `id` and `body`.
+    pub consumer: Vec<Value>,
+    /// The requests that a provider found invalid.
+    pub rejections: Vec<Value>,
+}
+
+impl Evidence {
+    pub fn json(&self) -> Value {
+        json!({
+            "sent": self.sent.phones, "replies": self.sent.replies, "journals": self.journals,
+            "received": self.received, "consumer": self.consumer, "rejections": self.rejections,
+        })
+    }
+
+    /// The positions of each text among all stored messages.
+    fn stored(&self) -> BTreeMap<&str, Vec<usize>> {
+        let mut stored = BTreeMap::<_, Vec<_>>::new();
+        let events = self.journals.iter().flat_map(|(_, events)| events);
+        for (position, event) in events.filter(|event| event["type"] == "message").enumerate() {
+            stored.entry(text(&event["text"])).or_default().push(position);
+        }
+        stored
+    }
+}
+
+pub fn judge(evidence: &Evidence, report: &mut Report) {
+    inbound(evidence, report);
+    outbound(evidence, report);
+    consumer(evidence, report);
+    expect_none(
+        report,
+        "invalid requests to providers",
+        evidence.rejections.iter().map(Value::to_string).collect(),
+    );
+}
+
+fn expect_none(report: &mut Report, name: &str, violations: Vec<String>) {
+    if !violations.is_empty() {
+        report.note(format!("{name}: {}", violations[..violations.len().min(SHOWN)].join("; ")));
+    }
+    report.bounded(name, violations.len() as f64, ("", Bound::Most(0.0)));
+}
+
+fn inbound(evidence: &Evidence, report: &mut Report) {
+    let stored = evidence.stored();
+    let positions = |word: &str| stored.get(word).map_or(&[][..], Vec::as_slice);
+    let inbound = evidence.sent.phones.values().flatten();
+    let all = inbound.clone().map(|(word, acknowledged)| (word, *acknowledged));
+    let all = all.chain(evidence.sent.replies.iter().map(|word| (word, true)));
+    let lost = all.clone().filter(|(word, acknowledged)| *acknowledged && positions(word).is_empty());
+    let twice = all.filter(|(word, _)| positions(word).len() > 1);
+    let is_ordered = |words: &[(String, bool)]| {
+        words
+            .iter()
+            .filter(|(_, acknowledged)| *acknowledged)
+            .filter_map(|(word, _)| positions(word).first())
+            .is_sorted()
+    };
+    let reordered = evidence.sent.phones.iter().filter(|(_, words)| !is_ordered(words));
+    let acknowledged = inbound.clone().filter(|(_, acknowledged)| *acknowledged).count();
+    report.headline("conversations", evidence.journals.len() as f64, "");
+    report.bounded("inbound, acknowledged", acknowledged as f64, ("msgs", Bound::Least(1.0)));
+    report.headline("inbound, given up by the provider", (inbound.count() - acknowledged) as f64, "msgs");
+    expect_none(
+        report,
+        "acknowledged messages that are not stored",
+        lost.map(|(word, _)| word.clone()).collect(),
+    );
+    expect_none(report, "messages stored twice", twice.map(|(word, _)| word.clone()).collect());
+    expect_none(
+        report,
+        "phones whose messages are reordered",
+        reordered.map(|(phone, _)| phone.clone()).collect(),
+    );
+}
+
+/// A reply, as the journal and the phone have it.
+struct Reply<'a> {
+    word: &'a str,
+    /// Its positions on the phone.
+    arrivals: Vec<usize>,
+    is_sent: bool,
+    is_failed: bool,
+    is_possibly_duplicated: bool,
+}
+
+fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
+    let reply = |message: &'a Value| {
+        let word = text(&message["text"]);
+        let (phone, _) = word.strip_prefix("out:")?.rsplit_once(':')?;
+        let received = evidence.received.get(phone).into_iter().flatten().enumerate();
+        let is_marked = |field: &str, value: Value| {
+            events.iter().any(|event| event["of"] == message["seq"] && event[field] == value)
+        };
+        Some(Reply {
+            word,
+            arrivals: received.filter(|(_, own)| *own == word).map(|(position, _)| position).collect(),
+            is_sent: is_marked("outcome", json!("sent")),
+            is_failed: is_marked("outcome", json!("failed")) || is_marked("status", json!("failed")),
+            is_possibly_duplicated: is_marked("possibly_duplicated", json!(true)),
+        })
+    };
+    events.iter().filter_map(reply).collect()
+}
+
+fn outbound(evidence: &Evidence, report: &mut Report) {
+    let (mut all, mut reordered) = (Vec::new(), Vec::new());
+    for (session, events) in &evidence.journals {
+        let replies = replies(evidence, events);
+        if !replies.iter().filter_map(|reply| reply.arrivals.first()).is_sorted() {
+            reordered.push(session.clone());
+        }
+        all.extend(replies);
+    }
+    let select = |matches: fn(&Reply<'_>) -> bool| -> Vec<String> {
+        all.iter().filter(|reply| matches(reply)).map(|reply| reply.word.to_owned()).collect()
+    };
+    let count = |matches: fn(&Reply<'_>) -> bool| select(matches).len() as f64;
+    let delivered = 100.0 * count(|reply| !reply.arrivals.is_empty()) / all.len().max(1) as f64;
+    report.headline("outbound", all.len() as f64, "msgs");
+    report.bounded("outbound, delivered", delivered, ("%", Bound::Least(DELIVERED_PERCENT)));
+    report.headline("outbound, marked failed", count(|reply| reply.is_failed), "msgs");
+    report.headline(
+        "outbound, marked possibly duplicated",
+        count(|reply| reply.is_possibly_duplicated),
+        "msgs",
+    );
+    report.headline("outbound, really duplicated", count(|reply| reply.arrivals.len() > 1), "msgs");
+    expect_none(report, "replies without an outcome", select(|reply| !reply.is_sent && !reply.is_failed));
+    expect_none(
+        report,
+        "replies lost without a mark",
+        select(|reply| reply.arrivals.is_empty() && !reply.is_failed),
+    );
+    let unmarked = select(|reply| reply.arrivals.len() > 1 && !reply.is_possibly_duplicated);
+    expect_none(report, "replies duplicated without a mark", unmarked);
+    expect_none(report, "conversations whose replies are reordered", reordered);
+}
+
+fn consumer(evidence: &Evidence, report: &mut Report) {
+    let (mut known, mut changed) = (BTreeMap::new(), Vec::new());
+    let mut kept = BTreeMap::<&str, Vec<&Value>>::new();
+    for request in &evidence.consumer {
+        let (id, body) = (text(&request["id"]), &request["body"]);
+        match known.insert(id, body) {
+            None => kept.entry(text(&body["data"]["session"])).or_default().push(&body["data"]["event"]),
+            Some(earlier) if earlier != body => changed.push(id.to_owned()),
+            Some(_) => {}
+        }
+    }
+    let mut different = Vec::new();
+    for (session, events) in &evidence.journals {
+        let subscribed: Vec<_> =
+            events.iter().filter(|event| EVENTS.contains(&text(&event["type"]))).collect();
+        let has_stopped = subscribed.iter().any(|event| event["type"] == "stopped");
+        if kept.remove(session.as_str()) != Some(subscribed) || !has_stopped {
+            different.push(session.clone());
+        }
+    }
+    different.extend(kept.into_keys().map(str::to_owned));
+    report.headline("consumer, events", known.len() as f64, "events");
+    report.headline("consumer, duplicates dropped", (evidence.consumer.len() - known.len()) as f64, "events");
+    expect_none(report, "webhook retries with another body", changed);
+    expect_none(report, "conversations that the consumer has incompletely or differently", different);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn correct() -> Evidence {
+        let events = vec![
+            json!({"seq": 1, "type": "message", "text": "in:x/1:1"}),
+            json!({"seq": 2, "type": "message", "text": "in:x/1:2"}),
+            json!({"seq": 3, "type": "message", "text": "out:x/1:1"}),
+            json!({"seq": 4, "type": "message", "text": "out:x/1:2"}),
+            json!({"seq": 5, "type": "delivery_recorded", "of": 3, "outcome": "sent"}),
+            json!({"seq": 6, "type": "delivery_recorded", "of": 4, "outcome": "sent", "possibly_duplicated": true}),
+            json!({"seq": 7, "type": "stopped"}),
+        ];
+        let request = |index: usize| json!({"id": format!("s.{index}"), "body": {"data": {"session": "s", "event": events[index]}}});
+        let phones =
+            [("x/1".to_owned(), vec![("in:x/1:1".to_owned(), true), ("in:x/1:2".to_owned(), true)])].into();
+        Evidence {
+            sent: Sent { phones, replies: vec!["out:x/1:1".to_owned()] },
+            received: [(
+                "x/1".to_owned(),
+                ["out:x/1:1", "out:x/1:2", "out:x/1:2"].map(String::from).to_vec(),
+            )]
+            .into(),
+            consumer: [0, 1, 1, 2, 3, 6].map(request).to_vec(),
+            journals: vec![("s".to_owned(), events)],
+            rejections: Vec::new(),
+        }
+    }
+
+    fn passes(change: fn(&mut Evidence)) -> bool {
+        let (mut evidence, mut report) = (correct(), Report::new("test"));
+        change(&mut evidence);
+        judge(&evidence, &mut report);
+        !report.is_missed()
+    }
+
+    #[test]
+    fn marked_duplicates_pass_and_every_violation_fails() {
+        assert!(passes(|_| {}));
+        let violations: [fn(&mut Evidence); 8] = [
+            |evidence| evidence.sent.phones.get_mut("x/1").unwrap().push(("in:x/1:3".to_owned(), true)),
+            |evidence| evidence.sent.phones.get_mut("x/1").unwrap().reverse(),
+            |evidence| evidence.received.get_mut("x/1").unwrap().push("out:x/1:1".to_owned()),
+            |evidence| evidence.received.get_mut("x/1").unwrap().reverse(),
+            |evidence| evidence.received.get_mut("x/1").unwrap().truncate(1),
+            |evidence| evidence.journals[0].1[4]["outcome"] = json!("retrying"),
+            |evidence| evidence.consumer.truncate(5),
+            |evidence| evidence.consumer.swap(0, 1),
+        ];
+        assert_eq!(violations.map(passes), [false; 8]);
+    }
+}
