@@ -3,7 +3,7 @@
 use crate::center::FileRefusal;
 use crate::codec::Row;
 use crate::codec::interned::get_field_name;
-use crate::session::event::Demand;
+use crate::session::event::{Demand, Redirect};
 use crate::types::Seq;
 
 /// A rejection. Nothing was stored, and a retry is rejected again unless the state changes.
@@ -138,4 +138,8 @@ pub enum Refusal {
     #[error("the customer has no identifier")]
     #[peer(78)]
     NoIdentifier,
+    /// Only the node that submits a channel event gets this.
+    #[error("the event belongs to another conversation")]
+    #[peer(240)]
+    Redirect(#[peer(240)] Box<Redirect>),
 }

@@ -212,7 +212,7 @@ impl From<Refusal> for Problem {
             Refusal::AlreadyAssigned => Code::AlreadyAssigned,
             Refusal::AlreadyInvited => Code::AlreadyInvited,
             Refusal::NoConsult => Code::NoConsult,
-            Refusal::NeedsCapacity(_) => Code::Unknown,
+            Refusal::NeedsCapacity(_) | Refusal::Redirect(_) => Code::Unknown,
             Refusal::NotAsync => Code::NotAsync,
             Refusal::UnreadMessages => Code::UnreadMessages,
             Refusal::SessionOpen => Code::SessionOpen,

@@ -92,7 +92,7 @@ impl Session {
         let request = &*request;
         let mut decision = if let Some(builder) = self.answer_after_chat(request, rules, now)? {
             builder.finish()
-        } else if let Some(decided) = self.decide_in_any_phase(presence, request, rules, now) {
+        } else if let Some(decided) = self.decide_in_any_phase(request, rules, now) {
             decided?
         } else if let Act::Create { birth, customer, text } = &request.act {
             let mut builder = DecisionBuilder::new(self, rules, now);

@@ -114,7 +114,8 @@ impl Session {
     ) {
         let timers = &rules.service.timers;
         let party = here.party.id;
-        if !here.is_person() && !here.is_bot_agent() {
+        // A customer on a channel has no connection that could show their presence.
+        if !here.is_person() && !here.is_bot_agent() || self.channel_party() == Some(party) {
             return;
         }
         if here.away.is_some_and(|away| presence.returned(party, away)) {

@@ -4,10 +4,8 @@ use crate::center::Center;
 use crate::contact::{ContactTags, Identification, Identify, NAME_ATTRIBUTE, Policy};
 use crate::session::Session;
 use crate::session::event::Identified;
+use crate::session::state::messaging::inbound::DEFAULT_NICK;
 use crate::types::Seq;
-
-/// The nickname of a customer who gave none.
-const DEFAULT_NICK: &str = "Customer";
 
 impl Session {
     /// The request that resolves [`Session::pending_identification`]. Normalizing identifiers is slow, so
@@ -20,8 +18,14 @@ impl Session {
         }
         let identity = birth.and_then(|birth| birth.identity.as_deref());
         let policy = Policy::new(center, Some(self.service()));
+        let mut conversation =
+            policy.conversation((self.id, self.unit(), self.born_at), &attributes, identity);
+        if let Some(channel) = self.channel() {
+            let addresses = std::iter::once(&channel.address).chain(&channel.aliases);
+            policy.add_addresses(&mut conversation.identifiers, &channel.name, addresses);
+        }
         Identify {
-            conversation: policy.conversation((self.id, self.unit(), self.born_at), &attributes, identity),
+            conversation,
             inherits: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.reopens),
             tags: self.contact.pending_tags.as_ref().map(|tags| ContactTags {
                 seq: tags.seq,

@@ -8,15 +8,10 @@ use super::{Text, TextField};
 use crate::limits;
 use crate::session::Refusal;
 use crate::session::content::Rich;
-use crate::session::event::{ChannelEvent, ChannelEventKind, ChannelMessage, DeliveryTarget, StartOnChannel};
-
-/// Bytes of an address, a provider's id or the location of a file.
-const OPAQUE_BYTES_MAX: usize = 4_096;
-/// Bytes of the further data that goes with one of them.
-const DETAILS_BYTES_MAX: usize = 4_096;
-/// Files in one provider message.
-const FILES_MAX: usize = 32;
-const EMOJI_CHARS_MAX: usize = 32;
+use crate::session::event::{
+    CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
+    ChannelEventKind, ChannelMessage, DeliveryTarget, StartOnChannel,
+};
 
 impl ChannelEvent {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
@@ -42,7 +37,10 @@ impl ChannelEvent {
             ChannelEventKind::Unsend { of: _ }
             | ChannelEventKind::Receipt(_)
             | ChannelEventKind::Typing { on: _ }
-            | ChannelEventKind::Consent => {}
+            | ChannelEventKind::Consent
+            | ChannelEventKind::LookUp
+            | ChannelEventKind::Probe
+            | ChannelEventKind::Supersede => {}
         }
     }
 }
@@ -67,24 +65,27 @@ impl Sizes {
     pub(super) fn channel_event(&self, event: &ChannelEvent) -> Result<(), Refusal> {
         event.birth.iter().try_for_each(|birth| self.birth(birth))?;
         event.nick.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
-        self.at_most("id", event.provider_id.len(), OPAQUE_BYTES_MAX)?;
+        self.at_most("id", event.provider_id.len(), CHANNEL_OPAQUE_BYTES)?;
         self.opaque("address", &event.address, &event.facts)?;
         match &event.kind {
             ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } => {
                 self.channel_message(message)
             }
             ChannelEventKind::Choice { text, answer } => {
-                self.text("text", text)?;
+                self.at_most("text", text.len(), CHANNEL_TEXT_BYTES)?;
                 self.rich(&Rich::Answer(answer.clone()))
             }
-            ChannelEventKind::Edit { text, .. } => self.text("text", text),
+            ChannelEventKind::Edit { text, .. } => self.at_most("text", text.len(), CHANNEL_TEXT_BYTES),
             ChannelEventKind::Reaction { emoji, .. } => {
-                emoji.iter().try_for_each(|emoji| self.name("emoji", emoji, EMOJI_CHARS_MAX))
+                emoji.iter().try_for_each(|emoji| self.name("emoji", emoji, CHANNEL_EMOJI_CHARS))
             }
             ChannelEventKind::Unsend { .. }
             | ChannelEventKind::Receipt(_)
             | ChannelEventKind::Typing { .. }
-            | ChannelEventKind::Consent => Ok(()),
+            | ChannelEventKind::Consent
+            | ChannelEventKind::LookUp
+            | ChannelEventKind::Probe
+            | ChannelEventKind::Supersede => Ok(()),
         }
     }
 
@@ -96,8 +97,8 @@ impl Sizes {
     }
 
     fn channel_message(&self, message: &ChannelMessage) -> Result<(), Refusal> {
-        self.text("text", &message.text)?;
-        self.at_most("files", message.files.len(), FILES_MAX)?;
+        self.at_most("text", message.text.len(), CHANNEL_TEXT_BYTES)?;
+        self.at_most("files", message.files.len(), CHANNEL_FILES)?;
         message.files.iter().try_for_each(|file| {
             let mut names = file.name.iter().chain(&file.mime);
             names.try_for_each(|name| self.name("name", name, limits::NAME_CHARS))?;
@@ -111,8 +112,8 @@ impl Sizes {
         value: &str,
         details: &BTreeMap<String, String>,
     ) -> Result<(), Refusal> {
-        self.at_most(field, value.len(), OPAQUE_BYTES_MAX)?;
+        self.at_most(field, value.len(), CHANNEL_OPAQUE_BYTES)?;
         let bytes = details.iter().map(|(key, value)| key.len() + value.len()).sum();
-        self.at_most(field, bytes, DETAILS_BYTES_MAX)
+        self.at_most(field, bytes, CHANNEL_OPAQUE_BYTES)
     }
 }

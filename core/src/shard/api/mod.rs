@@ -380,7 +380,11 @@ pub trait SessionRouter: Send + Sync + 'static {
 
 /// The router's additional operations for staff. An edge process has no such router.
 pub trait StaffRouter:
-    SessionRouter + access::Accounts + parking::ParkingLists + messaging::replay::WebhookReplay
+    SessionRouter
+    + access::Accounts
+    + parking::ParkingLists
+    + messaging::replay::WebhookReplay
+    + messaging::inbound::ChannelInbox
 {
     /// Performs an agent's act and waits until it is published.
     fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {

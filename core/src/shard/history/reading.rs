@@ -195,11 +195,11 @@ pub(super) async fn record_part(
     read_part(&row.value).map_err(unreadable)
 }
 
-fn event(seq: Seq, body: &[u8]) -> Result<Arc<Event>, ReadError> {
+pub(super) fn event(seq: Seq, body: &[u8]) -> Result<Arc<Event>, ReadError> {
     codec::decode_event(seq, body).map(Arc::new).map_err(|e| ReadError(e.to_string()))
 }
 
-fn contains(body: &[u8], wanted: &[u8]) -> bool {
+pub(super) fn contains(body: &[u8], wanted: &[u8]) -> bool {
     body.windows(wanted.len()).any(|window| window == wanted)
 }
 

@@ -83,6 +83,10 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             return Err(Refusal::LevelTooLow { required: 3 }.into());
         }
         let mut last = self.summary(session).await?.head;
+        if last.channel.is_some() {
+            // Only the channel continues its threads, and no token is valid for its customer.
+            return Err(Refusal::NoSession.into());
+        }
         if !self.center.services.get(&last.service).is_some_and(|service| service.asynchronous.enabled) {
             return Err(Refusal::NotAsync.into());
         }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::owner_search::OwnerSearch;
-use super::staff::NodeRouter;
+use super::staff::{NodeRouter, Sender};
 use super::stream::Target;
 use super::streams::Streams;
 use crate::center::Center;
@@ -132,6 +132,11 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
 impl NodeRouter for ClusterRouter<NodeServices> {
     fn services(&self) -> &NodeServices {
         &self.behind
+    }
+
+    fn sender(&self) -> Sender {
+        let search = self.search.clone();
+        Arc::new(move |request| search.send(request))
     }
 
     fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {

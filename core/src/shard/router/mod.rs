@@ -5,6 +5,7 @@
 //! |---|---|
 //! | `cluster`, [`single_node`] | the router of a process in a cluster, and of a node that owns every shard |
 //! | `staff` | what a node's router answers by itself |
+//! | `inbound` | takes a messaging provider's event to its conversation |
 //! | `owner_search` | waits for an owner, and tries again |
 //! | [`local_calls`] | calls to the workers of this node |
 //! | `stream`, `streams` | a connection's ordered way to one session: what is unanswered is sent again, oldest first |
@@ -16,6 +17,7 @@ mod accounts;
 mod cluster;
 pub mod edge;
 mod frames;
+mod inbound;
 pub mod local_calls;
 mod owner_search;
 mod remote;

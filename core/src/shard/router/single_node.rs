@@ -15,7 +15,7 @@ use crate::shard::api::messages::{Reply, ToSession};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Mailbox, Principal, RequestError, SessionRouter, Wait};
 use crate::shard::router::local_calls::{Called, LocalCalls, Missed};
-use crate::shard::router::staff::NodeRouter;
+use crate::shard::router::staff::{NodeRouter, Sender};
 use crate::shard::services::NodeServices;
 use crate::shard::services::local::Unsent;
 use crate::types::{AgentId, Seq, SessionId};
@@ -107,6 +107,11 @@ impl SessionRouter for SingleNodeRouter {
 impl NodeRouter for SingleNodeRouter {
     fn services(&self) -> &NodeServices {
         &self.services
+    }
+
+    fn sender(&self) -> Sender {
+        let (runtime, local) = (self.services.runtime.clone(), self.local.clone());
+        Arc::new(move |request| answer(&runtime, local.send(request)))
     }
 
     fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {

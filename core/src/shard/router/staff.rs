@@ -9,6 +9,7 @@ use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
 use crate::shard::api::parking::{Paging, ParkingLists};
 use crate::shard::api::queues::QueueStatus;
+use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{
     ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
     StaffRouter, Wait,
@@ -18,10 +19,16 @@ use crate::shard::services::NodeServices;
 use crate::store::contacts::ContactReader;
 use crate::types::{AgentId, SessionId, Time, WorkbinId};
 
+/// Sends a request to its owner.
+pub type Sender = Arc<dyn Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync>;
+
 /// The router of a process that has a node's services. It is one for staff.
 pub trait NodeRouter: SessionRouter {
     /// What the node has.
     fn services(&self) -> &NodeServices;
+
+    /// [`SessionRouter::send`], for a future that outlives the borrow of the router.
+    fn sender(&self) -> Sender;
 
     /// [`StaffRouter::attach_agent`].
     fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;

@@ -128,6 +128,7 @@ enum Completion {
     Identified(Key, Option<Identified>),
 
     IdSearch(requests::IdSearch),
+    ChannelSearch(Box<requests::channel::ChannelSearch>),
     /// The record's head is stored as of this event.
     Projected(Key, Seq),
     Nothing,
@@ -395,6 +396,7 @@ impl Worker {
             }
 
             Completion::Identified(key, result) => self.on_identified(journals, key, result),
+            Completion::ChannelSearch(search) => self.on_channel_search(journals, *search),
             Completion::IdSearch(search) => self.on_id_search(journals, search),
             Completion::Projected(key, written) => {
                 journals.get_open(&key).into_iter().for_each(|journal| journal.projection.stored(written));

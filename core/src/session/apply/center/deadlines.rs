@@ -10,7 +10,9 @@ impl Session {
     pub(super) fn apply_deadlines(&mut self, event: &Event) {
         let deadlines = &mut self.deadlines;
         match &event.what {
-            EventKind::Message { .. } | EventKind::Notice(Notice::File { .. } | Notice::Url(_)) => {
+            EventKind::Message { .. }
+            | EventKind::AttachmentPending(_)
+            | EventKind::Notice(Notice::File { meta: None, .. } | Notice::Url(_)) => {
                 self.track_message(event);
             }
             EventKind::Queued { .. } if self.closed.is_none() => {

@@ -1,6 +1,8 @@
 //! Applies parking and waking, and follows a woken conversation until an agent has it.
 
-use crate::session::event::{Actor, Event, EventKind, Notice, Parked, StepState, UnparkWhy, Unparked};
+use crate::session::event::{
+    Actor, Event, EventKind, Notice, Parked, Reaction, StepState, UnparkWhy, Unparked,
+};
 use crate::session::{ParkStage, Parking, Present, Session};
 use crate::types::Role;
 
@@ -73,7 +75,10 @@ impl Session {
     pub(in crate::session) fn is_customer_writing(&self, by: &Actor, what: &EventKind) -> bool {
         let is_content = matches!(
             what,
-            EventKind::Message { .. } | EventKind::Notice(Notice::Url(_) | Notice::File { .. })
+            EventKind::Message { .. }
+                | EventKind::Notice(Notice::Url(_) | Notice::File { meta: None, .. })
+                | EventKind::AttachmentPending(_)
+                | EventKind::Reaction(Reaction { emoji: Some(_), .. })
         );
         let Actor::Party(party) = by else { return false };
         is_content && self.find(*party).is_some_and(|here| here.party.role == Role::Customer)

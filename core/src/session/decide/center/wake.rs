@@ -56,11 +56,7 @@ impl Session {
         for Draft { by, audience, what, .. } in decision.drafts {
             builder.push(by, audience, what);
         }
-        let alert_for = rules.service.asynchronous.alert_for;
-        let agent = self.paused().and_then(Parking::agent);
-        let alerts = alert_for > 0 && agent.is_some_and(|agent| rules.center.agents.contains_key(agent));
-        let unparked = Unparked { why: UnparkWhy::Message, alert_until: alerts.then(|| now.plus(alert_for)) };
-        builder.system(Audience::Staff, EventKind::Unparked(unparked));
+        builder.wake_by_message();
         builder.finish()
     }
 
@@ -87,6 +83,15 @@ impl DecisionBuilder<'_> {
             WakeMove::Unpark(why) => self.unpark(&Actor::System, why),
             WakeMove::Route => self.route_woken(),
         }
+    }
+
+    /// Wakes the parked conversation because the customer wrote, and alerts the workbin's agent.
+    pub(in crate::session::decide) fn wake_by_message(&mut self) {
+        let alert_for = self.rules.service.asynchronous.alert_for;
+        let agent = self.state.paused().and_then(Parking::agent);
+        let alerts = alert_for > 0 && agent.is_some_and(|agent| self.rules.center.agents.contains_key(agent));
+        let alert_until = alerts.then(|| self.now.plus(alert_for));
+        self.system(Audience::Staff, EventKind::Unparked(Unparked { why: UnparkWhy::Message, alert_until }));
     }
 
     /// Ends the parking without an alert, if the conversation is parked.

@@ -134,7 +134,7 @@ impl Session {
     /// The customer around whom the chat ended: they may still answer.
     fn surveyed(&self) -> Option<PartyId> {
         let customer = self.past.iter().rev().find(|gone| gone.role == Role::Customer)?;
-        customer.until.is_none().then_some(customer.id)
+        (customer.until.is_none() && !self.messaging.inbound.is_superseded).then_some(customer.id)
     }
 
     /// Whether this party may answer what is asked after the chat.

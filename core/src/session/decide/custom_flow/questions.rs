@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use super::FlowPosition;
 use crate::center::Center;
-use crate::center::flow::steps::{ANSWERED, Ask, OTHER, Step, StepAction};
+use crate::center::flow::steps::{ANSWERED, Ask, Flow, OTHER, Step, StepAction};
 use crate::session::content::{Content, Rich};
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{EventKind, StepState};
-use crate::session::{Phase, Session};
+use crate::session::{DecisionContext, Phase, Session};
 use crate::text::email::find_address;
 use crate::text::matching::{Match, match_choice};
 use crate::types::Audience;
@@ -31,6 +31,27 @@ impl Session {
             Phase::Unborn | Phase::Stopped => false,
         };
         can_answer && matches!(step, Some(Step { verb: StepAction::Ask(_), .. }))
+    }
+
+    /// Whether the flow is asking a question, and would accept this text as its answer.
+    pub(in crate::session::decide) fn fits_question(&self, text: &str, rules: &DecisionContext<'_>) -> bool {
+        let Some(Step { verb: StepAction::Ask(ask), .. }) = self.custom_step(rules) else { return false };
+        self.flow_position(rules).is_some_and(|position| understand(position.flow, ask, text).is_some())
+    }
+}
+
+/// The step's result and the value to save, if the text answers the question.
+fn understand<'a>(flow: &Flow, ask: &'a Ask, text: &str) -> Option<(&'a str, String)> {
+    let choices: Vec<&str> = ask.choices.iter().map(String::as_str).collect();
+    if !choices.is_empty() {
+        match match_choice(text, &choices) {
+            Match::One(at) => Some((choices[at], choices[at].to_owned())),
+            Match::Ambiguous | Match::None => None,
+        }
+    } else if flow.expects_email(ask) {
+        find_address(text).map(|address| (ANSWERED, address))
+    } else {
+        Some((ANSWERED, text.to_owned()))
     }
 }
 
@@ -56,19 +77,8 @@ impl<'a> DecisionBuilder<'a> {
         let Some(step @ Step { verb: StepAction::Ask(ask), .. }) = self.state.custom_step(self.rules) else {
             return;
         };
-        let choices: Vec<&str> = ask.choices.iter().map(String::as_str).collect();
-        let understood = if !choices.is_empty() {
-            match match_choice(text, &choices) {
-                Match::One(at) => Some((choices[at], choices[at].to_owned())),
-                Match::Ambiguous | Match::None => None,
-            }
-        } else if position.flow.expects_email(ask) {
-            find_address(text).map(|address| (ANSWERED, address))
-        } else {
-            Some((ANSWERED, text.to_owned()))
-        };
         let repeats = self.state.flow.as_ref().and_then(|at| at.own.as_ref()).map_or(0, |own| own.repeats);
-        match understood {
+        match understand(position.flow, ask, text) {
             Some((result, answer)) => {
                 self.keep(
                     ask.save.iter().map(|key| (key.clone(), answer.clone())).collect::<BTreeMap<_, _>>(),

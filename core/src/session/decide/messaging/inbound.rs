@@ -1,19 +1,270 @@
-//! Decides the events that a channel reports.
+//! Decides the events that a channel reports. The worker has already ruled out duplicates and resolved the
+//! message that an event refers to.
 
-use crate::session::event::ChannelEvent;
+use super::choices::Reading;
+use crate::limits;
+use crate::session::content::Rich;
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{
+    Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseWhy,
+    DeliveryTarget, EventKind, MediaRef, MessageDeleted, MessageEdited, MessageMeta, Notice, OnDue,
+    OptOutChanged, Parked, Reaction, ReceiptStatus, TargetKind, following_id,
+};
 use crate::session::input::ActRequest;
-use crate::session::{Decision, DecisionContext, Presence, Refusal, Session};
-use crate::types::Time;
+use crate::session::state::messaging::inbound::DEFAULT_NICK;
+use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Refusal, Session};
+use crate::types::{Audience, MessageId, PartyId, Seq, Time};
+
+const NO_CONTENT: Refusal = Refusal::Malformed { field: "text", wants: "is empty" };
 
 impl Session {
     pub(super) fn receive_channel_event(
         &self,
-        _presence: &mut Presence,
-        _request: &ActRequest,
-        _event: &ChannelEvent,
-        _rules: &DecisionContext<'_>,
-        _now: Time,
+        request: &ActRequest,
+        event: &ChannelEvent,
+        rules: &DecisionContext<'_>,
+        now: Time,
     ) -> Result<Decision, Refusal> {
-        Err(Refusal::NotAllowed)
+        if request.by != Actor::System {
+            return Err(Refusal::NotAllowed);
+        }
+        let reading = self.read_message(&event.kind, rules);
+        let answers_survey = reading.as_ref().is_some_and(|reading| self.answers_survey(reading, rules));
+        self.admit_channel_event(event, answers_survey, now)?;
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        match (&event.kind, reading) {
+            (_, Some(reading)) => builder.customer_message(&request.id, event, reading)?,
+            (ChannelEventKind::Echo { message, correlation: None }, None) => {
+                builder.external_message(&request.id, event, message)?;
+            }
+            (ChannelEventKind::Echo { correlation, .. }, None) => {
+                let (status, correlation) = (ReceiptStatus::Sent, *correlation);
+                let receipt = ChannelReceipt {
+                    status,
+                    of: None,
+                    correlation,
+                    watermark: None,
+                    reason: None,
+                    code: None,
+                };
+                builder.report_receipt(event, &receipt, Some(&request.id));
+            }
+            (ChannelEventKind::Receipt(receipt), None) => {
+                builder.report_receipt(event, receipt, receipt.of.as_ref());
+            }
+            (ChannelEventKind::Reaction { emoji, .. }, None) => builder.react(event, emoji.as_deref())?,
+            (ChannelEventKind::Edit { text, .. }, None) => builder.edit(event, text)?,
+            (ChannelEventKind::Unsend { .. }, None) => builder.unsend(event)?,
+            (ChannelEventKind::Typing { on }, None) => return Ok(self.channel_typing(*on)),
+            (ChannelEventKind::Consent, None) => builder.update_address(event)?,
+            (ChannelEventKind::Supersede, None) => builder.supersede(),
+            // Messages always have a reading, and a lookup is always redirected.
+            (
+                ChannelEventKind::Message(_)
+                | ChannelEventKind::Choice { .. }
+                | ChannelEventKind::LookUp
+                | ChannelEventKind::Probe,
+                None,
+            ) => return Ok(Decision::default()),
+        }
+        Ok(builder.finish())
     }
+
+    fn channel_typing(&self, on: bool) -> Decision {
+        let party = self.channel_party().filter(|_| self.is_open_on_channel());
+        let typing = party.map(|party| Ephemeral { party, audience: Audience::All, on, preview: None });
+        Decision { ephemeral: typing.into_iter().collect(), ..Decision::default() }
+    }
+}
+
+impl DecisionBuilder<'_> {
+    fn customer_message(
+        &mut self,
+        id: &MessageId,
+        event: &ChannelEvent,
+        reading: Reading<'_>,
+    ) -> Result<(), Refusal> {
+        let Reading { text, files, answer, meaning } = reading;
+        // The first message cannot answer a question that the flow has yet to ask.
+        let may_answer = self.state.phase != Phase::Unborn && self.state.paused().is_none();
+        let by = Actor::Party(self.open_on_channel(&Actor::Party(PartyId(1)), event)?);
+        if let Some(nick) = nick_of(event).filter(|_| self.state.needs_channel_nick()) {
+            self.push(by.clone(), Audience::All, EventKind::Notice(Notice::Nick(nick)));
+        }
+        let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
+        let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
+        self.push_content(&by, id, content(&text, rich, files, meta))?;
+        if self.state.is_parked() {
+            self.wake_by_message();
+        } else if may_answer && !meaning.trim().is_empty() {
+            self.on_answer(clip(&meaning));
+        }
+        Ok(())
+    }
+
+    /// Stores what the business sent through another application. Nobody waits for a reply, so a conversation
+    /// that it creates is parked.
+    fn external_message(
+        &mut self,
+        id: &MessageId,
+        event: &ChannelEvent,
+        message: &ChannelMessage,
+    ) -> Result<(), Refusal> {
+        let is_new = self.state.phase == Phase::Unborn;
+        self.open_on_channel(&Actor::System, event)?;
+        let (by, meta) = (Actor::Integration(event.channel.clone()), meta_of(event));
+        let meta = MessageMeta { external: true, ..meta };
+        self.push_content(&by, id, content(&message.text, None, &message.files, meta))?;
+        if is_new {
+            let due = self.now.plus(self.rules.service.asynchronous.park_for);
+            self.park_as(&Actor::System, Parked { workbin: None, due, on_due: OnDue::Close });
+        }
+        Ok(())
+    }
+
+    /// Creates the conversation if necessary, brings its opt-out up to date, and returns the customer.
+    fn open_on_channel(&mut self, creator: &Actor, event: &ChannelEvent) -> Result<PartyId, Refusal> {
+        if let Some(birth) = event.birth.as_deref().filter(|_| self.state.phase == Phase::Unborn) {
+            let nick = nick_of(event).unwrap_or_else(|| DEFAULT_NICK.to_owned());
+            self.create(creator, birth, Some(&nick), None)?;
+            let target = DeliveryTarget::new(TargetKind::Channel, &event.channel, &event.address);
+            self.add_target(DeliveryTarget { party: self.state.channel_party(), ..target })?;
+        }
+        self.update_opt_out(event);
+        self.state.channel_party().ok_or(Refusal::NoParty)
+    }
+
+    /// An event that was overtaken by an opt-out or opt-in carries outdated flags, which are ignored.
+    fn update_opt_out(&mut self, event: &ChannelEvent) {
+        let ChannelEvent { opted_out, consent_at, .. } = *event;
+        if opted_out != self.state.is_opted_out() && consent_at >= self.state.messaging.inbound.consent_at {
+            self.system(Audience::Staff, EventKind::OptOutChanged(OptOutChanged { opted_out, consent_at }));
+        }
+    }
+
+    /// Applies a change of the opt-out, and the new address if the event has one.
+    fn update_address(&mut self, event: &ChannelEvent) -> Result<(), Refusal> {
+        self.update_opt_out(event);
+        let current = self.state.channel_target().filter(|_| !event.address.is_empty());
+        if let Some(target) = current.map(|current| current.target.clone()) {
+            self.add_target(DeliveryTarget { address: event.address.clone(), ..target })?;
+        }
+        Ok(())
+    }
+
+    /// Adds the events of one provider message. The first has its id, so that quotes and duplicates find it.
+    fn push_content(&mut self, by: &Actor, id: &MessageId, events: Vec<EventKind>) -> Result<(), Refusal> {
+        if events.is_empty() {
+            return Err(NO_CONTENT);
+        }
+        for (index, what) in events.into_iter().enumerate() {
+            self.push(by.clone(), Audience::All, what);
+            if let Some(draft) = self.drafts.last_mut() {
+                draft.id = Some(if index == 0 { id.clone() } else { following_id(id, index) });
+            }
+        }
+        Ok(())
+    }
+
+    fn report_receipt(&mut self, event: &ChannelEvent, receipt: &ChannelReceipt, id: Option<&MessageId>) {
+        self.channel_receipt(receipt, id.map(|id| (event.provider_id.as_str(), id)));
+    }
+
+    fn react(&mut self, event: &ChannelEvent, emoji: Option<&str>) -> Result<(), Refusal> {
+        let by = self.state.channel_party().map(Actor::Party).ok_or(Refusal::NoParty)?;
+        let seq = event.referenced.ok_or(Refusal::NoMessage)?.seq;
+        let emoji = emoji.filter(|emoji| !emoji.is_empty()).map(str::to_owned);
+        let is_reply = emoji.is_some();
+        self.push(by, Audience::All, EventKind::Reaction(Reaction { seq, emoji }));
+        if is_reply && self.state.is_parked() {
+            self.wake_by_message();
+        }
+        Ok(())
+    }
+
+    fn edit(&mut self, event: &ChannelEvent, text: &str) -> Result<(), Refusal> {
+        let (by, seq, _) = self.own_message(event)?;
+        if text.trim().is_empty() {
+            return Err(NO_CONTENT);
+        }
+        let edited = MessageEdited { seq, text: clip(text).to_owned() };
+        self.push(by, Audience::All, EventKind::MessageEdited(edited));
+        Ok(())
+    }
+
+    /// Deletes the message with its caption and all of its files.
+    fn unsend(&mut self, event: &ChannelEvent) -> Result<(), Refusal> {
+        let (by, first, following) = self.own_message(event)?;
+        for seq in (first.0..=first.0 + u64::from(following)).map(Seq) {
+            let deleted = MessageDeleted { seq, retracted: false };
+            self.push(by.clone(), Audience::All, EventKind::MessageDeleted(deleted));
+        }
+        Ok(())
+    }
+
+    /// The customer, their message that the event refers to, and the number of its further events.
+    fn own_message(&self, event: &ChannelEvent) -> Result<(Actor, Seq, u32), Refusal> {
+        let message = event.referenced.filter(|message| message.is_customers).ok_or(Refusal::NotAllowed)?;
+        let party = self.state.channel_party().ok_or(Refusal::NoParty)?;
+        Ok((Actor::Party(party), message.seq, message.following))
+    }
+
+    /// Ends the survey, so that no message can be accepted both here and in the next conversation.
+    fn supersede(&mut self) {
+        if self.state.is_open_on_channel() || self.state.is_final_on_channel() {
+            return;
+        }
+        if self.state.phase == Phase::Online {
+            // Staff removed the customer.
+            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Empty });
+        }
+        self.system(Audience::Staff, EventKind::Superseded);
+    }
+}
+
+fn meta_of(event: &ChannelEvent) -> MessageMeta {
+    MessageMeta {
+        provider_id: Some(event.provider_id.clone()),
+        sent_at: event.sent_at,
+        reply_to: event.referenced.map(|quoted| quoted.seq),
+        facts: event.facts.clone(),
+        ..MessageMeta::default()
+    }
+}
+
+/// The name in the customer's profile. Masking may have made it longer.
+fn nick_of(event: &ChannelEvent) -> Option<String> {
+    let nick = event.nick.as_deref()?.trim();
+    (!matches!(nick, "" | DEFAULT_NICK)).then(|| nick.chars().take(limits::NICK_CHARS).collect())
+}
+
+/// The events of one provider message: its text in pieces that fit an event, and then its files.
+fn content(
+    text: &str,
+    mut rich: Option<Box<Rich>>,
+    files: &[MediaRef],
+    mut meta: MessageMeta,
+) -> Vec<EventKind> {
+    let mut next_meta = || {
+        let current = meta.clone();
+        meta.reply_to = None;
+        current
+    };
+    let mut events = Vec::new();
+    let mut rest = if text.trim().is_empty() { "" } else { text };
+    while !rest.is_empty() {
+        let (piece, after) = rest.split_at(clip(rest).len());
+        let meta = Some(Box::new(next_meta()));
+        events.push(EventKind::Message { text: piece.to_owned(), rich: rich.take(), meta });
+        rest = after;
+    }
+    for media in files.iter().cloned() {
+        events.push(EventKind::AttachmentPending(Box::new(AttachmentPending { media, meta: next_meta() })));
+    }
+    events
+}
+
+/// The longest prefix that fits an event.
+fn clip(text: &str) -> &str {
+    &text[..text.floor_char_boundary(limits::TEXT_BYTES)]
 }

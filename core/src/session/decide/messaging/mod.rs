@@ -1,6 +1,7 @@
 //! Decides the messaging acts, one module per feature.
 
 mod attachments;
+mod choices;
 mod delivery;
 mod inbound;
 mod moderation;
@@ -10,7 +11,7 @@ mod start;
 
 use crate::session::event::{Actor, RemoveDeliveryTarget};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, DecisionContext, Presence, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Refusal, Session};
 use crate::types::Time;
 
 impl Session {
@@ -18,13 +19,12 @@ impl Session {
     /// or after the last. `None` for any other act.
     pub(super) fn decide_in_any_phase(
         &self,
-        presence: &mut Presence,
         request: &ActRequest,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<Result<Decision, Refusal>> {
         if let Act::ReceiveChannelEvent(event) = &request.act {
-            Some(self.receive_channel_event(presence, request, event, rules, now))
+            Some(self.receive_channel_event(request, event, rules, now))
         } else if let Act::RecordDelivery(record) = &request.act {
             Some(self.record_delivery(request, record, rules, now))
         } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), why, .. }) = &request.act

@@ -22,6 +22,9 @@ pub struct ChannelOrigin {
     /// Carried over from the previous conversation.
     #[row(4, default)]
     pub history: SendHistory,
+    /// The customer's other addresses at that time.
+    #[row(5)]
+    pub aliases: Vec<String>,
 }
 
 /// The optional facts of a message or file notice. Plain web messages have none.
@@ -66,6 +69,9 @@ impl MessageMeta {
 pub struct OptOutChanged {
     #[store(1)]
     pub opted_out: bool,
+    /// The time of the change in the address's flags.
+    #[store(2, default)]
+    pub consent_at: Time,
 }
 
 not_redacted!(OptOutChanged);

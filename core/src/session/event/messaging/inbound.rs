@@ -2,11 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use super::{DeliveryReason, MediaRef, ReceiptStatus};
-use crate::codec::{Redacted, Row};
+use super::{DeliveryReason, MediaRef, ReceiptStatus, SendHistory};
+use crate::codec::{Redacted, Row, not_redacted};
 use crate::session::content::Answer;
-use crate::session::event::SessionInit;
-use crate::types::{MessageId, Seq, Time};
+use crate::session::event::{Reopened, SessionInit};
+use crate::types::{MessageId, Seq, SessionId, Time};
+
+/// Bytes of text in one provider message. It is stored in as many events as it needs.
+pub const CHANNEL_TEXT_BYTES: usize = 128 * 1024;
+/// Bytes of an address, a provider's id or the location of a file, and of the further data that goes with it.
+pub const CHANNEL_OPAQUE_BYTES: usize = 4_096;
+/// Files in one provider message.
+pub const CHANNEL_FILES: usize = 32;
+/// Characters of a reaction.
+pub const CHANNEL_EMOJI_CHARS: usize = 32;
 
 /// Something that a provider reported. The request's id is derived from the provider's.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -40,6 +49,41 @@ pub struct ChannelEvent {
     pub opted_out: bool,
     #[peer(10)]
     pub kind: ChannelEventKind,
+    /// Whether the node has searched the earlier conversations of the thread for the id.
+    #[peer(11)]
+    pub is_checked: bool,
+    /// Whether the node submits it again after [`Redirect::Sending`].
+    #[peer(12)]
+    pub may_wait: bool,
+    /// When `opted_out` got its value. It grows with every change.
+    #[peer(13, default)]
+    pub consent_at: Time,
+    /// The owner fills this in.
+    #[peer(skip)]
+    pub referenced: Option<Referenced>,
+}
+
+impl ChannelEvent {
+    /// An event without an address and without any of the optional fields.
+    #[must_use]
+    pub fn new(channel: &str, kind: ChannelEventKind) -> Self {
+        Self {
+            channel: channel.to_owned(),
+            address: String::new(),
+            provider_id: String::new(),
+            sent_at: None,
+            nick: None,
+            facts: BTreeMap::new(),
+            birth: None,
+            search_all: false,
+            opted_out: false,
+            kind,
+            is_checked: false,
+            may_wait: false,
+            consent_at: Time(0),
+            referenced: None,
+        }
+    }
 }
 
 /// What a provider reported. Messages are named by the ids that are derived from the provider's.
@@ -66,9 +110,18 @@ pub enum ChannelEventKind {
     Receipt(#[peer(8)] ChannelReceipt),
     #[peer(8)]
     Typing { #[peer(9)] on: bool },
-    /// Only `ChannelEvent::opted_out` changed.
+    /// Only `ChannelEvent::opted_out` changed, or the address if the event has one.
     #[peer(9)]
     Consent,
+    /// Asks whether the conversation has an event with the request's id.
+    #[peer(10)]
+    LookUp,
+    /// Asks whether the conversation is open.
+    #[peer(11)]
+    Probe,
+    /// Makes a closed conversation final, before the next one is created.
+    #[peer(12)]
+    Supersede,
 }
 
 /// The content of one provider message.
@@ -113,3 +166,74 @@ pub struct ChannelReceipt {
     #[show]
     pub code: Option<String>,
 }
+
+/// The message that an event refers to, as the owner found it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Referenced {
+    pub seq: Seq,
+    /// The further events that store the same provider message.
+    pub following: u32,
+    /// Whether the customer sent it.
+    pub is_customers: bool,
+}
+
+/// Why a conversation did not take a channel event, and where the node must turn.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum Redirect {
+    /// The message is old enough to be a duplicate of one in this earlier conversation.
+    #[peer(1)]
+    CheckPrevious(#[peer(2)] SessionId),
+    /// The conversation is closed, but could still accept a message until it is superseded.
+    #[peer(2)]
+    Closed,
+    /// It will never accept a message again. Its successor inherits this.
+    #[peer(3)]
+    Continue { #[peer(3)] reopened: Reopened, #[peer(4, default)] history: SendHistory },
+    /// It does not know the message, which may be in the `previous` conversation, or in a later one if it is
+    /// not the last.
+    #[peer(4)]
+    NotFound { #[peer(2)] previous: Option<SessionId>, #[peer(5)] is_last: bool },
+    /// The response to a request in flight may bring the unknown id.
+    #[peer(5)]
+    Sending,
+}
+
+impl ChannelEventKind {
+    /// Whether it creates a conversation if none is open.
+    #[must_use]
+    pub const fn starts_conversation(&self) -> bool {
+        matches!(self, Self::Message(_) | Self::Choice { .. } | Self::Echo { correlation: None, .. })
+    }
+
+    /// Whether a stored event with its id makes it a duplicate. The other kinds describe a state.
+    #[must_use]
+    pub const fn is_deduplicated(&self) -> bool {
+        !matches!(self, Self::Typing { .. } | Self::Consent | Self::Probe | Self::Supersede)
+    }
+
+    /// The id of the message that it quotes or is about, unless a correlation id names that message.
+    #[must_use]
+    pub fn refers_to(&self) -> Option<&MessageId> {
+        match self {
+            Self::Message(message) | Self::Echo { message, .. } => message.reply_to.as_ref(),
+            Self::Reaction { of, .. } | Self::Edit { of, .. } | Self::Unsend { of } => Some(of),
+            Self::Receipt(receipt) => receipt.of.as_ref().filter(|_| receipt.correlation.is_none()),
+            Self::Choice { .. }
+            | Self::Typing { .. }
+            | Self::Consent
+            | Self::LookUp
+            | Self::Probe
+            | Self::Supersede => None,
+        }
+    }
+}
+
+/// The id of a further event of the provider message `id`, counted from 1.
+#[must_use]
+pub fn following_id(id: &MessageId, index: usize) -> MessageId {
+    MessageId(format!("{}.{index}", id.0))
+}
+
+not_redacted!(Referenced);

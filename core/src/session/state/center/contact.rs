@@ -57,7 +57,8 @@ impl Session {
         let birth = self.birth.as_deref()?;
         let is_given =
             |(name, key): &(&str, &str)| birth.contact.contains_key(*name) || self.data.contains_key(*key);
-        let has_identifiers = birth.identity.is_some() || IDENTIFYING.iter().any(is_given);
+        let has_identifiers =
+            birth.identity.is_some() || birth.channel.is_some() || IDENTIFYING.iter().any(is_given);
         (has_identifiers || birth.reopened.is_some()).then_some((self.born_at, Seq(1)))
     }
 

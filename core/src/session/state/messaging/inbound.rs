@@ -1,9 +1,127 @@
-//! The state of what the channel has reported.
+//! The state of what the channel has reported, and the rules that say which conversation of a thread takes an
+//! event. They need no configuration, so they also apply to an archived conversation.
 
 use crate::codec::Row;
+use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect, Reopened};
+use crate::session::{Phase, Refusal, Session};
+use crate::types::{PartyId, SessionId, Time};
+
+/// The nickname of a customer who gave none.
+pub(crate) const DEFAULT_NICK: &str = "Customer";
+/// Milliseconds by which the provider's clock may be ahead of ours.
+const CLOCK_SKEW: u64 = 5 * 60_000;
+/// Milliseconds for which a provider that states no time is assumed to redeliver.
+const REDELIVERY_WITHOUT_TIME: u64 = 3_600_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct InboundState {
+    /// The customer who writes on the channel.
     #[store(1)]
-    pub(crate) unused: bool,
+    pub(crate) party: Option<PartyId>,
+    #[store(2)]
+    pub(crate) is_superseded: bool,
+    /// Whether typed text can still answer the latest question.
+    #[store(3)]
+    pub(crate) is_question_open: bool,
+    /// When the opt-out last changed in the address's flags.
+    #[store(4, default)]
+    pub(crate) consent_at: Time,
+}
+
+impl Session {
+    /// The customer who writes on the channel. No client may act or read as this party.
+    #[must_use]
+    pub const fn channel_party(&self) -> Option<PartyId> {
+        self.messaging.inbound.party
+    }
+
+    /// Whether the name in the customer's profile would be used.
+    #[must_use]
+    pub fn needs_channel_nick(&self) -> bool {
+        let here = self.channel_party().and_then(|party| self.find(party));
+        self.phase == Phase::Unborn || here.is_some_and(|here| here.party.nick == DEFAULT_NICK)
+    }
+
+    /// Whether the chat is open and the channel's customer is in it.
+    pub(crate) fn is_open_on_channel(&self) -> bool {
+        self.phase == Phase::Online && self.channel_party().is_some_and(|party| self.find(party).is_some())
+    }
+
+    /// Whether it will never accept a message again, so that a later conversation may exist.
+    pub(crate) fn is_final_on_channel(&self) -> bool {
+        self.messaging.inbound.is_superseded || self.phase == Phase::Stopped
+    }
+
+    /// Checks that an event whose id this conversation does not know belongs here. `answers_survey` says that it
+    /// fits the question which a closed conversation is asking.
+    ///
+    /// # Errors
+    /// Where the node must turn instead.
+    pub fn admit_channel_event(
+        &self,
+        event: &ChannelEvent,
+        answers_survey: bool,
+        now: Time,
+    ) -> Result<(), Refusal> {
+        if self.phase == Phase::Unborn && event.birth.is_some() && event.kind.starts_conversation() {
+            return Ok(());
+        }
+        if self.channel().is_none_or(|channel| channel.name != event.channel) {
+            return Err(Refusal::NoSession);
+        }
+        match self.redirect(event, answers_survey, now) {
+            Some(redirect) => Err(Refusal::Redirect(Box::new(redirect))),
+            None if self.phase == Phase::Stopped => Err(Refusal::Stopped),
+            None => Ok(()),
+        }
+    }
+
+    fn redirect(&self, event: &ChannelEvent, answers_survey: bool, now: Time) -> Option<Redirect> {
+        let is_last = !self.is_final_on_channel();
+        let not_found = |previous| Redirect::NotFound { previous, is_last };
+        let is_found = match &event.kind {
+            ChannelEventKind::Message(_)
+            | ChannelEventKind::Choice { .. }
+            | ChannelEventKind::Echo { correlation: None, .. } => {
+                let unchecked = self.previous_for(event, now).filter(|_| !event.is_checked);
+                return unchecked
+                    .map(Redirect::CheckPrevious)
+                    .or_else(|| self.closed_redirect().filter(|_| !answers_survey));
+            }
+            ChannelEventKind::Probe => return self.closed_redirect(),
+            ChannelEventKind::LookUp => return Some(not_found(self.previous_for(event, now))),
+            ChannelEventKind::Echo { correlation: Some(_), .. } | ChannelEventKind::Supersede => true,
+            ChannelEventKind::Reaction { .. }
+            | ChannelEventKind::Edit { .. }
+            | ChannelEventKind::Unsend { .. } => event.referenced.is_some(),
+            ChannelEventKind::Receipt(receipt) => {
+                receipt.correlation.is_some() || receipt.watermark.is_some() && is_last
+            }
+            ChannelEventKind::Typing { .. } | ChannelEventKind::Consent => is_last,
+        };
+        (!is_found).then(|| not_found(self.predecessor()))
+    }
+
+    fn closed_redirect(&self) -> Option<Redirect> {
+        if self.is_final_on_channel() {
+            let thread = self.birth.as_ref().and_then(|birth| Some(birth.reopened.as_ref()?.thread));
+            let last_agent = self.last_human_agent().cloned();
+            let reopened = Reopened { thread: thread.unwrap_or(self.id), reopens: self.id, last_agent };
+            return Some(Redirect::Continue { reopened, history: self.send_history() });
+        }
+        (!self.is_open_on_channel()).then_some(Redirect::Closed)
+    }
+
+    fn predecessor(&self) -> Option<SessionId> {
+        Some(self.birth.as_ref()?.reopened.as_ref()?.reopens)
+    }
+
+    /// The predecessor, if the event may have been delivered for the first time before this conversation began.
+    fn previous_for(&self, event: &ChannelEvent, now: Time) -> Option<SessionId> {
+        let is_older = match event.sent_at {
+            Some(sent_at) => self.born_at.plus(CLOCK_SKEW) > sent_at.min(now),
+            None => self.born_at.plus(REDELIVERY_WITHOUT_TIME) > now,
+        };
+        self.predecessor().filter(|_| is_older)
+    }
 }

@@ -1,1 +1,98 @@
-//! Tests of what the channel has reported.
+//! Tests of what the channel has reported. `shard/tests/inbound` covers threads and duplicates.
+
+use super::super::flows::with;
+use super::super::play::{Play, birth};
+use crate::session::content::{Content, Rich};
+use crate::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, EventKind, SessionInit,
+};
+use crate::session::input::{Act, BotAct};
+use crate::session::{Effect, OutboundId, Phase};
+use crate::types::{PartyId, Seq, Time};
+
+const BOT: &str = r#"
+[bot.faq]
+url = "https://example.com/faq"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+[[flow.main]]
+step = "robin"
+bot = "faq"
+[[flow.main]]
+step = "agent"
+queue = "support"
+"#;
+
+fn act(kind: ChannelEventKind) -> Act {
+    let origin = ChannelOrigin { name: "wa".into(), address: "4915155501234".into(), ..Default::default() };
+    let birth = Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() });
+    let event =
+        ChannelEvent { address: "4915155501234".into(), birth: Some(birth), ..ChannelEvent::new("wa", kind) };
+    Act::ReceiveChannelEvent(Box::new(event))
+}
+
+fn message(text: &str) -> Act {
+    act(ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() }))
+}
+
+fn with_bot() -> Play {
+    let mut play = with(BOT);
+    play.center.level = 3;
+    play.ask(Actor::System, message("Hello"));
+    play
+}
+
+fn bot_turn(play: &Play) -> Option<(PartyId, Seq)> {
+    play.session.effects().into_iter().find_map(|effect| match effect.what {
+        Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+        _ => None,
+    })
+}
+
+#[test]
+fn a_bot_gets_each_channel_message_as_a_turn_with_the_typed_choice() {
+    let mut play = with_bot();
+    let menu = Content::quick_replies([("a".into(), "Order".into()), ("b".into(), "Invoice".into())]);
+    let mut acts = vec![BotAct::Show("Which?".into(), Box::new(Rich::Content(menu)))];
+    for expected in [Some("b"), None] {
+        let (party, seq) = bot_turn(&play).unwrap();
+        play.ask(Actor::System, Act::Turn { party, seq, acts: std::mem::take(&mut acts), done: None });
+        play.ask(Actor::System, message("2"));
+        let last = play.events.last().unwrap();
+        let EventKind::Message { rich, .. } = &last.what else { panic!("{last:?}") };
+        assert_eq!(rich.as_deref().and_then(Rich::answer).map(|answer| answer.picked[0].as_str()), expected);
+        assert_eq!(bot_turn(&play), Some((party, last.seq)));
+    }
+}
+
+#[test]
+fn only_a_node_submits_channel_events() {
+    let mut play = with_bot();
+    let before = play.session.seq();
+    play.ask(Actor::Party(PartyId(1)), message("Forged"));
+    play.ask(Actor::Integration("crm".into()), message("Forged"));
+    assert_eq!((play.session.seq(), play.said.matches("may not").count()), (before, 2));
+}
+
+#[test]
+fn a_conversation_whose_customer_was_removed_makes_way_for_the_next() {
+    let mut play = with_bot();
+    play.ask(Actor::System, act(ChannelEventKind::Supersede));
+    assert_eq!(play.session.phase(), Phase::Online, "an open conversation is never superseded");
+    play.script("0:01 sam joins");
+    play.ask(Actor::System, Act::Remove { party: PartyId(1) });
+    play.ask(Actor::System, message("Hello?"));
+    assert!(play.said.contains("belongs to another conversation"), "{}", play.said);
+    play.ask(Actor::System, act(ChannelEventKind::Supersede));
+    assert!(play.session.phase() > Phase::Online && play.session.is_final_on_channel());
+}
+
+#[test]
+fn a_message_with_outdated_flags_does_not_end_an_opt_out() {
+    let mut play = with_bot();
+    let consent = ChannelEvent::new("wa", ChannelEventKind::Consent);
+    let opt_out = ChannelEvent { opted_out: true, consent_at: Time(5), ..consent };
+    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(opt_out)));
+    play.ask(Actor::System, message("Overtaken"));
+    assert!(play.session.is_opted_out());
+    assert!(matches!(play.events.last().unwrap().what, EventKind::Message { .. }));
+}

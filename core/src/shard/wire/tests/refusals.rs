@@ -10,12 +10,11 @@ use crate::agent::AgentRefusal;
 use crate::center::FileRefusal;
 use crate::codec::interned::intern;
 use crate::session::Refusal;
-use crate::session::event::Demand;
+use crate::session::event::{Demand, Redirect, Reopened, SendHistory};
 use crate::shard::api::RequestError;
 use crate::shard::wire::PeerError;
 use crate::store::journal::Epoch;
-use crate::types::AgentId;
-use crate::types::Seq;
+use crate::types::{AgentId, Seq, SessionId};
 
 /// Interned before the damage tests fill the interner up to its limit.
 static TEXTS: LazyLock<Vec<&'static str>> = LazyLock::new(|| {
@@ -98,6 +97,10 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::RetractExpired,
         Refusal::AlreadySent,
         Refusal::NoIdentifier,
+        Refusal::Redirect(Box::new(Redirect::Continue {
+            reopened: Reopened { thread: SessionId([1; 16]), reopens: SessionId([2; 16]), last_agent: None },
+            history: SendHistory { sent: 2, ..SendHistory::default() },
+        })),
     ]
 }
 

@@ -12,6 +12,7 @@ use std::sync::Arc;
 use self::authors::{Published, Storage};
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::CallerAhead;
+use super::requests::channel::Incoming;
 use super::requests::senders;
 use super::{BUSY, Completion, Worker};
 use crate::center::Center;
@@ -19,6 +20,7 @@ use crate::center::StaffRole;
 use crate::limits;
 use crate::runtime::oneshot;
 use crate::session::event::{Actor, Event, EventKind};
+use crate::session::input::{Act, ActRequest};
 use crate::session::{Level, Phase, Reader, Refusal, Session};
 use crate::shard::api::messages::{Query, ToSession};
 use crate::shard::api::staffing::Staffing;
@@ -323,6 +325,13 @@ impl Worker {
                     }),
                 }
             }
+            ToSession::Act(
+                _,
+                ActRequest { by, id, act: Act::ReceiveChannelEvent(event), after: _ },
+                reply,
+            ) => {
+                self.serve_channel_event(session, parts, Incoming { by, id, event, reply });
+            }
             ToSession::Act(who, request, reply) => self.wait(async move {
                 let authors = senders::authors(&session, &who.by, &request.by);
                 let wanted = reading::Wanted { ask: &request, authors: &authors };
@@ -350,10 +359,10 @@ pub(super) fn is_supervisor(who: &Principal) -> bool {
 
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session
 /// itself. Staff must identify by name, never as a party, because anyone with only the customer key can forge
-/// a party number.
+/// a party number. For the same reason nobody may be a channel's customer.
 pub(super) fn in_units(session: &Session, who: &Principal) -> bool {
     match who.by {
-        Actor::Party(party) => !session.is_of_staff(party),
+        Actor::Party(party) => !session.is_of_staff(party) && session.channel_party() != Some(party),
         Actor::System => true,
         Actor::Staff(_) | Actor::Integration(_) => who.units.iter().any(|unit| unit == session.unit()),
     }

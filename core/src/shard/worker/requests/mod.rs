@@ -2,6 +2,7 @@
 //! appended. No result is sent before it is published.
 
 mod agent;
+pub(super) mod channel;
 mod level;
 pub(super) mod senders;
 
@@ -132,6 +133,9 @@ impl Worker {
             return self.reject_caller_ahead(journal, CallerAhead::Request(reply));
         }
         let mut request = ActRequest { act: request.act.normalized(), ..request };
+        if let ActRequest { by, id, act: Act::ReceiveChannelEvent(event), after: _ } = request {
+            return self.on_channel_event(journal, channel::Incoming { by, id, event, reply });
+        }
         request.act.trim_page(|created| {
             let place =
                 self.shared.centers.place(created.unwrap_or(session.service()), false, self.wall_clock());

@@ -2,11 +2,22 @@
 
 use crate::session::Session;
 use crate::session::event::{Actor, Event};
+use crate::store::addresses::is_channel_id;
 use crate::store::journal::ids::hash;
+use crate::types::MessageId;
 
 /// The hash under which a retry is looked up; 0 if the event has no id. Call it before the event is applied.
 pub fn event_hash(session: &Session, event: &Event) -> u64 {
-    event.id.as_ref().map_or(0, |id| hash(&sender(&canonical(session, &event.by)), &id.0))
+    match &event.id {
+        None => 0,
+        Some(id) if is_channel_id(id) => channel_hash(id),
+        Some(id) => hash(&sender(&canonical(session, &event.by)), &id.0),
+    }
+}
+
+/// The same for an id that is derived from a provider's. These share one scope, whoever wrote the event.
+pub fn channel_hash(id: &MessageId) -> u64 {
+    hash("c", &id.0)
 }
 
 /// Staff send by name but act as a party. Their ids belong to the name, so that they still match after a

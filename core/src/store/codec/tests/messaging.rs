@@ -20,7 +20,13 @@ fn map(key: &str, value: &str) -> BTreeMap<String, String> {
 fn birth() -> SessionInit {
     let history =
         SendHistory { last_inbound: Some(Time(42)), sent: 2, automatic_since: Time(40), automatic: 3 };
-    let channel = ChannelOrigin { name: "wa".into(), address: ADDRESS.into(), position: 4, history };
+    let channel = ChannelOrigin {
+        name: "wa".into(),
+        address: ADDRESS.into(),
+        position: 4,
+        history,
+        aliases: Vec::new(),
+    };
     SessionInit { channel: Some(Box::new(channel)), ..crate::session::tests::play::birth() }
 }
 
@@ -137,7 +143,7 @@ pub(super) fn events() -> Vec<(&'static str, Event)> {
         ("edited", EventKind::MessageEdited(MessageEdited { seq: SEQ, text: "in words".into() })),
         ("deleted", EventKind::MessageDeleted(MessageDeleted { seq: SEQ, retracted: true })),
         ("superseded", EventKind::Superseded),
-        ("opted-out", EventKind::OptOutChanged(OptOutChanged { opted_out: true })),
+        ("opted-out", EventKind::OptOutChanged(OptOutChanged { opted_out: true, consent_at: Time(0) })),
     ];
     let all = extended().into_iter().chain(deliveries()).chain(others);
     all.map(|(name, what)| (name, sample(what))).collect()
@@ -166,12 +172,14 @@ fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
         ("channel-receipt", ChannelEventKind::Receipt(receipt)),
         ("channel-typing", ChannelEventKind::Typing { on: true }),
         ("channel-consent", ChannelEventKind::Consent),
+        ("channel-look-up", ChannelEventKind::LookUp),
+        ("channel-probe", ChannelEventKind::Probe),
+        ("channel-supersede", ChannelEventKind::Supersede),
     ]
 }
 
 fn receive(kind: ChannelEventKind) -> Act {
     Act::ReceiveChannelEvent(Box::new(ChannelEvent {
-        channel: "wa".into(),
         address: ADDRESS.into(),
         provider_id: "wamid.1".into(),
         sent_at: Some(Time(42)),
@@ -180,7 +188,7 @@ fn receive(kind: ChannelEventKind) -> Act {
         birth: matches!(kind, ChannelEventKind::Message(_)).then(|| Box::new(birth())),
         search_all: true,
         opted_out: matches!(kind, ChannelEventKind::Consent),
-        kind,
+        ..ChannelEvent::new("wa", kind)
     }))
 }
 

@@ -1,0 +1,157 @@
+//! What a node accepts from messaging providers, in a form that is the same for all of them, and what it
+//! knows about an address. `shard/inbound` implements it.
+
+use std::collections::BTreeMap;
+
+use crate::codec::Redacted;
+use crate::session::content::Answer;
+use crate::session::event::{DeliveryReason, MediaRef, ReceiptStatus, SessionInit};
+use crate::shard::api::{RequestError, Wait};
+pub use crate::store::addresses::{AddressFlags, Block};
+use crate::types::{Seq, SessionId, Time};
+
+/// One event of a provider.
+#[derive(Clone, Redacted, PartialEq, Eq)]
+pub struct InboundEvent {
+    /// The customer's addresses, exactly as the provider wrote them; for an echo or a receipt, the
+    /// recipient's. The first is the provider's primary id. Replies go to the first phone number, or else to
+    /// the primary id.
+    pub addresses: Vec<String>,
+    /// The provider's id of this event; empty if it has none. An edit, an unsend, a reaction or a receipt may
+    /// repeat the id of its target.
+    pub provider_id: String,
+    /// The provider's time.
+    pub sent_at: Option<Time>,
+    /// The name in the customer's profile.
+    pub nick: Option<String>,
+    /// Facts that the adapter needs for replies. They are stored with the message.
+    pub facts: BTreeMap<String, String>,
+    pub kind: InboundKind,
+}
+
+/// What happened. A `target` or `reply_to` is the provider's id of a message in either direction.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq)]
+pub enum InboundKind {
+    /// The customer wrote. Locations, contact cards and orders arrive as text.
+    Message(InboundMessage),
+    /// The customer pressed a button or submitted a form, and `text` is the readable form of that. An entry of
+    /// `answer.picked` is an item's id, or `#N` for the choice at position N, counted from 0.
+    Choice { text: String, answer: Answer },
+    /// A message that Holdfast cannot show, with the provider's name for its kind.
+    Unsupported(String),
+    /// A message of the business that the provider reports back. It is ours if it has a correlation id or a
+    /// known provider id.
+    Echo { message: InboundMessage, correlation: Option<CorrelationId> },
+    /// Without an emoji, it removes the earlier reaction.
+    Reaction { target: String, emoji: Option<String> },
+    /// `revision` counts the edits of the message, if the provider does.
+    Edit { target: String, text: String, revision: Option<u64> },
+    Unsend { target: String },
+    Receipt(InboundReceipt),
+    Typing(bool),
+    /// The provider's opt-out signal. SMS keywords are recognized in messages.
+    OptOut,
+    OptIn,
+    /// The event's addresses replace these.
+    AddressChanged { previous: Vec<String> },
+}
+
+/// The content of one message. The text is empty if there are only files.
+#[derive(Clone, Redacted, Default, PartialEq, Eq)]
+pub struct InboundMessage {
+    pub text: String,
+    pub files: Vec<MediaRef>,
+    pub reply_to: Option<String>,
+}
+
+/// A provider's receipt, which names its message in at least one of three ways.
+#[derive(Clone, Redacted, PartialEq, Eq)]
+pub struct InboundReceipt {
+    pub status: ReceiptStatus,
+    pub target: Option<String>,
+    pub correlation: Option<CorrelationId>,
+    /// It covers all messages that were sent until this time.
+    pub watermark: Option<Time>,
+    /// Set if it failed.
+    pub reason: Option<DeliveryReason>,
+    /// The provider's error code.
+    pub code: Option<String>,
+}
+
+/// The correlation id `SESSION.SEQ.PART` of a request to a provider.
+#[derive(Clone, Copy, Redacted, PartialEq, Eq)]
+pub struct CorrelationId {
+    pub session: SessionId,
+    pub seq: Seq,
+    pub part: u32,
+}
+
+/// How an event was acknowledged. The provider must not send it again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Acknowledged {
+    /// It took effect: in this conversation, or only in the address's flags.
+    Stored(Option<SessionId>),
+    Duplicate(SessionId),
+    Dropped(DropReason),
+}
+
+/// Why an event was not stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DropReason {
+    Blocked,
+    /// It needs a conversation or a message that does not exist, or that has stopped.
+    Unmatched,
+    /// It has no valid address or no content, or the session rejects it permanently.
+    Rejected,
+}
+
+/// Where the thread of an address stands.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ThreadState {
+    Open(SessionId),
+    /// No conversation is open, and this one may be created.
+    Next(NextConversation),
+}
+
+/// A conversation that does not exist yet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NextConversation {
+    pub session: SessionId,
+    /// With `channel` and `reopened` filled in, and the system as its creator.
+    pub birth: Box<SessionInit>,
+}
+
+/// The inbound side of channels. Every method fails with `Refusal::NoChannel` for a name that is not
+/// configured, and with `Refusal::LevelTooLow` below level 3. After any other error, retry.
+pub trait ChannelInbox {
+    /// Stores an event, and counts its outcome. The caller submits the events of one address one at a time.
+    fn receive(&self, channel: &str, event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>>;
+
+    /// The flags of an address, including those of its alternative form.
+    fn address_flags(&self, channel: &str, address: &str) -> Wait<Result<AddressFlags, RequestError>>;
+
+    /// Blocks the addresses of one customer, or with `None` lifts their block.
+    fn set_block(
+        &self,
+        channel: &str,
+        addresses: &[String],
+        block: Option<Block>,
+    ) -> Wait<Result<(), RequestError>>;
+
+    /// Sets or clears the opt-out of an address, for example after a provider rejected a message.
+    fn set_opted_out(&self, channel: &str, address: &str, opted_out: bool) -> Wait<Result<(), RequestError>>;
+
+    /// The open conversation of a customer. Changes nothing.
+    fn open_conversation(
+        &self,
+        channel: &str,
+        addresses: &[String],
+    ) -> Wait<Result<Option<SessionId>, RequestError>>;
+
+    /// The open conversation of an address, or else the next one. In that case the last one is superseded.
+    fn prepare_conversation(&self, channel: &str, address: &str) -> Wait<Result<ThreadState, RequestError>>;
+
+    /// Records that the conversation from [`Self::prepare_conversation`] was created.
+    fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>>;
+}

@@ -1,0 +1,98 @@
+//! Finds the events that have ids of a channel, in the stored part of a journal or in a record.
+
+use std::sync::Arc;
+
+use super::reading::{contains, event, record_part};
+use crate::limits;
+use crate::session::event::{ChannelEvent, Event};
+use crate::store::journal::epoch_start::Chain;
+use crate::store::reading;
+use crate::store::rows::{ReadError, Rows};
+use crate::types::{JournalId, MessageId, Seq};
+
+/// The two ids that a channel event is looked up by, and the events that have them.
+#[derive(Debug, Default)]
+pub struct ChannelIds {
+    own_id: Option<MessageId>,
+    referenced_id: Option<MessageId>,
+    /// The event that makes it a duplicate.
+    pub own: Option<Arc<Event>>,
+    /// The event that it quotes or is about.
+    pub referenced: Option<Arc<Event>>,
+}
+
+impl ChannelIds {
+    /// The ids of an event with the request id `id`.
+    #[must_use]
+    pub fn of(id: &MessageId, event: &ChannelEvent) -> Self {
+        let own_id = event.kind.is_deduplicated().then(|| id.clone());
+        Self { own_id, referenced_id: event.kind.refers_to().cloned(), own: None, referenced: None }
+    }
+
+    /// The ids that are still missing, each with whether it is the event's own. A duplicate needs no other.
+    pub fn missing(&self) -> impl Iterator<Item = (&MessageId, bool)> {
+        let referenced = self.referenced_id.as_ref().filter(|_| self.referenced.is_none());
+        let ids = self.own_id.iter().map(|id| (id, true)).chain(referenced.map(|id| (id, false)));
+        ids.filter(|_| self.own.is_none())
+    }
+
+    /// Keeps the event if it has one of the ids.
+    pub fn offer(&mut self, event: Arc<Event>) {
+        if event.id.is_some() && event.id == self.own_id {
+            self.own = Some(event);
+        } else if event.id.is_some() && event.id == self.referenced_id {
+            self.referenced = Some(event);
+        }
+    }
+
+    /// Searches the events above `after` and up to `last`, along the chain.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn search_journal(
+        &mut self,
+        store: &dyn Rows,
+        (id, chain): (&JournalId, &Chain),
+        (mut after, last): (Seq, Seq),
+    ) -> Result<(), ReadError> {
+        while after < last && !self.is_complete() {
+            let page = reading::rows(store, id, chain, (after, last), limits::PAGE_EVENTS).await?;
+            // An id must never count as new because its row could not be read.
+            after = page.last().ok_or_else(|| ReadError("a published event is missing".into()))?.0;
+            page.iter().try_for_each(|(seq, stored)| self.offer_row(*seq, &stored.body))?;
+        }
+        Ok(())
+    }
+
+    /// Searches a record, its latest part first.
+    ///
+    /// # Errors
+    /// The store does not respond or lacks a part.
+    pub async fn search_record(
+        &mut self,
+        store: &dyn Rows,
+        id: &JournalId,
+        parts: u32,
+    ) -> Result<(), ReadError> {
+        for part in (1..=parts).rev() {
+            if self.is_complete() {
+                break;
+            }
+            let rows = record_part(store, id, part).await?;
+            rows.iter().try_for_each(|(seq, body)| self.offer_row(*seq, body))?;
+        }
+        Ok(())
+    }
+
+    fn is_complete(&self) -> bool {
+        self.missing().next().is_none()
+    }
+
+    /// Decodes only rows that contain one of the ids.
+    fn offer_row(&mut self, seq: Seq, body: &[u8]) -> Result<(), ReadError> {
+        if self.missing().any(|(id, _)| contains(body, id.0.as_bytes())) {
+            self.offer(event(seq, body)?);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,92 @@
+//! Opt-outs: which messages are keywords, and how signals change an address's flags. A provider may redeliver a
+//! signal after a later one, which must then have no effect.
+
+use super::Inbox;
+use crate::shard::api::RequestError;
+use crate::store::addresses::{AddressRows, StoredFlags};
+use crate::types::{MessageId, Time};
+
+const STOP: [&str; 8] = ["STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "OPTOUT", "REVOKE"];
+/// Carriers also accept `YES`, but here it is far more often the answer to a question.
+const START: [&str; 2] = ["START", "UNSTOP"];
+/// The ids of signals that an address remembers.
+const SIGNALS_MAX: usize = 8;
+/// Providers state times in whole seconds, so an event may be this many milliseconds later than its time.
+const ROUNDING: u64 = 999;
+
+/// An opt-out or opt-in.
+pub(super) struct Signal<'a> {
+    pub(super) id: &'a MessageId,
+    pub(super) opted_out: bool,
+    pub(super) at: Time,
+}
+
+/// Whether an SMS is a stop keyword (true) or a start keyword (false). Case, spaces, hyphens and closing
+/// punctuation are ignored.
+pub(super) fn keyword(text: &str) -> Option<bool> {
+    let text = text.trim().trim_end_matches(['.', '!']);
+    let letters = || text.chars().filter(|c| !matches!(c, ' ' | '-')).map(|c| c.to_ascii_uppercase());
+    let is_among = |words: &[&str]| words.iter().any(|word| letters().eq(word.chars()));
+    if is_among(&STOP) { Some(true) } else { is_among(&START).then_some(false) }
+}
+
+/// Whether an event of this time may have happened after the last signal.
+pub(super) fn may_follow(at: Time, flags: &StoredFlags) -> bool {
+    at.plus(ROUNDING) >= flags.consent_at
+}
+
+/// The time of the customer's last opt-out or opt-in.
+pub(super) fn last_consent(rows: &[AddressRows]) -> Time {
+    rows.iter().map(|rows| rows.flags.consent_at).max().unwrap_or_default()
+}
+
+/// The time to store for a signal. It always grows, so that a conversation can tell outdated flags.
+pub(super) fn later_consent(at: Time, last: Time) -> Time {
+    at.max(last.plus(1))
+}
+
+impl Signal<'_> {
+    fn apply(&self, flags: &mut StoredFlags) {
+        if flags.signals.contains(&self.id.0) || !may_follow(self.at, flags) {
+            return;
+        }
+        (flags.opted_out, flags.consent_at) = (self.opted_out, later_consent(self.at, flags.consent_at));
+        flags.signals.push(self.id.0.clone());
+        let excess = flags.signals.len().saturating_sub(SIGNALS_MAX);
+        flags.signals.drain(..excess);
+    }
+}
+
+impl Inbox {
+    /// Stores a signal for all of a customer's addresses and their alternative forms.
+    pub(super) async fn store_signal(
+        &self,
+        rows: &mut [AddressRows],
+        signal: &Signal<'_>,
+    ) -> Result<(), RequestError> {
+        for rows in rows {
+            self.book.change_flags(rows, |flags| signal.apply(flags)).await?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_keyword_is_the_whole_message() {
+        for (text, expected) in [
+            ("STOP", Some(true)),
+            (" stop all. ", Some(true)),
+            ("Opt-out!", Some(true)),
+            ("Start", Some(false)),
+            ("yes", None),
+            ("Please stop the order", None),
+            ("", None),
+        ] {
+            assert_eq!(keyword(text), expected, "{text:?}");
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! Turns a provider's event into the act for its conversation: derives the ids, and cuts everything to its
+//! limit, because authentic content must never cause an error.
+
+use std::collections::BTreeMap;
+
+use super::Inbox;
+use super::thread::Submission;
+use crate::limits;
+use crate::session::content::Rich;
+use crate::session::event::{
+    CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
+    ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
+};
+use crate::shard::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
+use crate::store::addresses::{event_id, message_id};
+use crate::text::normalize::line;
+use crate::types::MessageId;
+
+/// Milliseconds after which a message's id may have left the owner's memory.
+const SEARCH_ALL_AFTER: u64 = 60_000;
+/// Characters of a provider's name for a kind of message, and of its error code.
+const CODE_CHARS: usize = 64;
+
+impl Inbox {
+    /// The act for an event whose addresses are valid. It has no birth, and says that the customer has not
+    /// opted out.
+    pub(super) fn submission(&self, event: InboundEvent) -> Submission {
+        let id = self.id_of(&event);
+        let is_phone = |address: &&String| self.parse(address).is_some_and(|address| address.is_phone());
+        let address = event.addresses.iter().find(is_phone).or(event.addresses.first());
+        let provider_id = match &event.kind {
+            InboundKind::Receipt(receipt) => receipt.target.as_deref().unwrap_or_default(),
+            _ => &event.provider_id,
+        };
+        let now = self.node.runtime.now();
+        let event = ChannelEvent {
+            address: address.cloned().unwrap_or_default(),
+            provider_id: provider_id[..provider_id.floor_char_boundary(CHANNEL_OPAQUE_BYTES)].to_owned(),
+            sent_at: event.sent_at,
+            nick: event.nick.map(|nick| name(&nick, limits::NICK_CHARS)),
+            facts: Some(event.facts).filter(fits).unwrap_or_default(),
+            search_all: event.sent_at.is_some_and(|at| now.since(at) > SEARCH_ALL_AFTER),
+            ..ChannelEvent::new(&self.channel, self.kind_of(event.kind))
+        };
+        Submission { id, event }
+    }
+
+    /// A message has the id that quotes and receipts name. Providers reuse that id for other kinds of event, so
+    /// those add what tells them apart.
+    fn id_of(&self, event: &InboundEvent) -> MessageId {
+        let (hasher, own) = (&self.node.hasher, event.provider_id.as_str());
+        let (kind, target, detail) = match &event.kind {
+            InboundKind::Message(_) | InboundKind::Choice { .. } | InboundKind::Echo { .. }
+                if !own.is_empty() =>
+            {
+                return message_id(hasher, &self.channel, own);
+            }
+            InboundKind::Message(_) | InboundKind::Choice { .. } => ("message", "", String::new()),
+            InboundKind::Echo { .. } => ("echo", "", String::new()),
+            InboundKind::Unsupported(_) => ("unsupported", "", String::new()),
+            InboundKind::Reaction { target, emoji } => {
+                ("reaction", &**target, emoji.clone().unwrap_or_default())
+            }
+            InboundKind::Edit { target, revision, .. } => {
+                ("edit", &**target, revision.map(|number| number.to_string()).unwrap_or_default())
+            }
+            InboundKind::Unsend { target } => ("unsend", &**target, String::new()),
+            InboundKind::Receipt(receipt) => {
+                let sent =
+                    receipt.correlation.map(|id| format!("{}.{}", id.seq, id.part)).unwrap_or_default();
+                let detail =
+                    format!("{} {sent} {}", receipt.status as u8, receipt.watermark.unwrap_or_default().0);
+                ("receipt", receipt.target.as_deref().unwrap_or_default(), detail)
+            }
+            InboundKind::OptOut => ("opt-out", "", String::new()),
+            InboundKind::OptIn => ("opt-in", "", String::new()),
+            InboundKind::Typing(_) | InboundKind::AddressChanged { .. } => ("state", "", String::new()),
+        };
+        let time = match event.sent_at {
+            _ if !own.is_empty() && own != target => String::new(),
+            Some(at) => at.0.to_string(),
+            // Nothing identifies it, and storing it twice is better than losing the next one.
+            None if target.is_empty() => self.node.runtime.random().to_string(),
+            None => String::new(),
+        };
+        let sender = event.addresses.first().filter(|_| own.is_empty()).map_or("", String::as_str);
+        event_id(hasher, &[&self.channel, kind, own, target, &detail, &time, sender])
+    }
+
+    fn kind_of(&self, kind: InboundKind) -> ChannelEventKind {
+        let id = |provider_id: &str| message_id(&self.node.hasher, &self.channel, provider_id);
+        let message = |message: InboundMessage| ChannelMessage {
+            reply_to: message.reply_to.as_deref().map(id),
+            ..content(message.text, message.files)
+        };
+        let within = |id: CorrelationId| Correlation { seq: id.seq, part: id.part };
+        match kind {
+            InboundKind::Message(inbound) => ChannelEventKind::Message(message(inbound)),
+            InboundKind::Choice { text, answer } if Rich::Answer(answer.clone()).check().is_ok() => {
+                ChannelEventKind::Choice { text: clipped(text), answer }
+            }
+            InboundKind::Choice { text, .. } => ChannelEventKind::Message(content(text, Vec::new())),
+            InboundKind::Unsupported(kind) => {
+                ChannelEventKind::Message(content(unsupported(&kind), Vec::new()))
+            }
+            InboundKind::Echo { message: inbound, correlation } => {
+                ChannelEventKind::Echo { message: message(inbound), correlation: correlation.map(within) }
+            }
+            InboundKind::Reaction { target, emoji } => ChannelEventKind::Reaction {
+                of: id(&target),
+                emoji: emoji.map(|emoji| name(&emoji, CHANNEL_EMOJI_CHARS)),
+            },
+            InboundKind::Edit { target, text, .. } => {
+                ChannelEventKind::Edit { of: id(&target), text: clipped(text) }
+            }
+            InboundKind::Unsend { target } => ChannelEventKind::Unsend { of: id(&target) },
+            InboundKind::Receipt(receipt) => ChannelEventKind::Receipt(ChannelReceipt {
+                status: receipt.status,
+                of: receipt.target.as_deref().map(id),
+                correlation: receipt.correlation.map(within),
+                watermark: receipt.watermark,
+                reason: receipt.reason,
+                code: receipt.code.map(|code| name(&code, CODE_CHARS)),
+            }),
+            InboundKind::Typing(on) => ChannelEventKind::Typing { on },
+            InboundKind::OptOut | InboundKind::OptIn | InboundKind::AddressChanged { .. } => {
+                ChannelEventKind::Consent
+            }
+        }
+    }
+}
+
+/// A message within the limits. A line of text stands for the files that exceed them.
+fn content(text: String, files: Vec<MediaRef>) -> ChannelMessage {
+    let (mut text, count) = (clipped(text), files.len());
+    let short = |text: Option<String>| text.map(|text| name(&text, limits::NAME_CHARS));
+    let files: Vec<MediaRef> = files
+        .into_iter()
+        .filter(|file| file.location.len() <= CHANNEL_OPAQUE_BYTES && fits(&file.details))
+        .take(CHANNEL_FILES)
+        .map(|file| MediaRef { name: short(file.name), mime: short(file.mime), ..file })
+        .collect();
+    if files.len() < count {
+        text = clipped(format!("{text}\n{}", unsupported("file")).trim_start().to_owned());
+    }
+    ChannelMessage { text, files, reply_to: None }
+}
+
+fn unsupported(kind: &str) -> String {
+    format!("Unsupported message ({})", name(kind, CODE_CHARS))
+}
+
+/// Text within the limit. The cut is marked, and leaves no part of a number that masking would then miss.
+fn clipped(mut text: String) -> String {
+    const MARK: &str = " …";
+    if text.len() > CHANNEL_TEXT_BYTES {
+        let kept = &text[..text.floor_char_boundary(CHANNEL_TEXT_BYTES - MARK.len())];
+        let end = kept.trim_end_matches(|c: char| c.is_numeric() || matches!(c, ' ' | '-' | '.')).len();
+        text.truncate(end);
+        text.push_str(MARK);
+    }
+    text
+}
+
+/// A single line of at most `chars` characters.
+fn name(text: &str, chars: usize) -> String {
+    let start: String = text.chars().take(chars * 2).collect();
+    line(&start).chars().take(chars).collect()
+}
+
+fn fits(details: &BTreeMap<String, String>) -> bool {
+    details.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>() <= CHANNEL_OPAQUE_BYTES
+}

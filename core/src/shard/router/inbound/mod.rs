@@ -1,0 +1,201 @@
+//! A node's part of receiving channel events: reads the rows of the customer's addresses, finds the
+//! conversation, and submits the event to its owner. Keeps no state, so any node can take any event.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `convert` | Bounds a provider's event, and derives its ids |
+//! | `consent` | Opt-outs and their keywords |
+//! | `thread` | Walks a thread until a conversation takes the event |
+//! | `receive` | The steps for each kind of event, and the rows that follow |
+
+mod consent;
+mod convert;
+mod receive;
+mod thread;
+
+use std::future::Future;
+
+use super::staff::{NodeRouter, Sender};
+use crate::center::messaging::ChannelKind;
+use crate::contact::ChannelAddress;
+use crate::session::Refusal;
+use crate::session::event::MESSAGING_LEVEL;
+use crate::shard::api::messaging::inbound::{
+    Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
+    ThreadState,
+};
+use crate::shard::api::{RequestError, Wait};
+use crate::shard::services::NodeServices;
+use crate::store::addresses::{AddressBook, AddressError, AddressRows, Latest};
+use crate::types::SessionId;
+
+/// Addresses of one customer that are read; further ones are ignored.
+const ADDRESSES_MAX: usize = 8;
+const BAD_ADDRESS: Refusal =
+    Refusal::Malformed { field: "to", wants: "must have 1 to 320 bytes without control characters" };
+
+/// One channel, for the duration of one call.
+struct Inbox {
+    node: NodeServices,
+    send: Sender,
+    book: AddressBook,
+    channel: String,
+    kind: ChannelKind,
+    service: String,
+    unit: String,
+}
+
+impl From<AddressError> for RequestError {
+    fn from(error: AddressError) -> Self {
+        tracing::debug!(%error, "could not access the rows of a channel address");
+        Self::Unknown
+    }
+}
+
+impl<R: NodeRouter> ChannelInbox for R {
+    fn receive(&self, channel: &str, event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>> {
+        with_inbox(self, channel, |inbox| async move {
+            let result = inbox.receive(event).await;
+            let labels = [inbox.channel.as_str(), outcome(&result)];
+            crate::metrics::messaging().inbound.with_label_values(&labels).inc();
+            result
+        })
+    }
+
+    fn address_flags(&self, channel: &str, address: &str) -> Wait<Result<AddressFlags, RequestError>> {
+        let address = address.to_owned();
+        with_inbox(self, channel, |inbox| async move {
+            Ok(inbox.book.flags((&inbox.channel, inbox.kind), &address, inbox.node.runtime.now()).await?)
+        })
+    }
+
+    fn set_block(
+        &self,
+        channel: &str,
+        addresses: &[String],
+        block: Option<Block>,
+    ) -> Wait<Result<(), RequestError>> {
+        let addresses = addresses.to_vec();
+        with_inbox(self, channel, |inbox| async move {
+            for mut rows in inbox.read(&addresses).await? {
+                inbox.book.change_flags(&mut rows, |flags| flags.block.clone_from(&block)).await?;
+            }
+            Ok(())
+        })
+    }
+
+    fn set_opted_out(&self, channel: &str, address: &str, opted_out: bool) -> Wait<Result<(), RequestError>> {
+        let event = InboundEvent {
+            addresses: vec![address.to_owned()],
+            provider_id: String::new(),
+            sent_at: None,
+            nick: None,
+            facts: Default::default(),
+            kind: if opted_out { InboundKind::OptOut } else { InboundKind::OptIn },
+        };
+        with_inbox(self, channel, |inbox| async move { inbox.receive(event).await.map(drop) })
+    }
+
+    fn open_conversation(
+        &self,
+        channel: &str,
+        addresses: &[String],
+    ) -> Wait<Result<Option<SessionId>, RequestError>> {
+        let addresses = addresses.to_vec();
+        with_inbox(self, channel, |inbox| async move {
+            let Some(mut cursor) = inbox.start(&inbox.read(&addresses).await?) else { return Ok(None) };
+            Ok(inbox.probe(&mut cursor, false).await?.then_some(cursor.at.session))
+        })
+    }
+
+    fn prepare_conversation(&self, channel: &str, address: &str) -> Wait<Result<ThreadState, RequestError>> {
+        let addresses = [address.to_owned()];
+        with_inbox(self, channel, |inbox| async move {
+            let mut cursor = inbox.start(&inbox.read(&addresses).await?).ok_or(BAD_ADDRESS)?;
+            if inbox.probe(&mut cursor, true).await? {
+                return Ok(ThreadState::Open(cursor.at.session));
+            }
+            let birth = inbox.birth(&cursor, &addresses[0], &addresses).ok_or(RequestError::Unknown)?;
+            Ok(ThreadState::Next(NextConversation { session: cursor.at.session, birth }))
+        })
+    }
+
+    fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>> {
+        let origin = created.birth.channel.as_deref().cloned().unwrap_or_default();
+        let thread = created.birth.reopened.as_ref().map_or(created.session, |reopened| reopened.thread);
+        let latest = Latest { thread, session: created.session, position: origin.position };
+        let addresses = [origin.address];
+        with_inbox(self, &origin.name, |inbox| async move {
+            inbox.store_latest(&inbox.read(&addresses).await?, &addresses, latest).await
+        })
+    }
+}
+
+/// Runs a call on a configured channel.
+fn with_inbox<T: Send + 'static, F: Future<Output = Result<T, RequestError>> + Send + 'static>(
+    router: &impl NodeRouter,
+    channel: &str,
+    call: impl FnOnce(Inbox) -> F,
+) -> Wait<Result<T, RequestError>> {
+    match Inbox::new(router, channel) {
+        Ok(inbox) => Box::pin(call(inbox)),
+        Err(refusal) => Box::pin(std::future::ready(Err(refusal.into()))),
+    }
+}
+
+impl Inbox {
+    fn new(router: &impl NodeRouter, name: &str) -> Result<Self, Refusal> {
+        let (node, center) = (router.services().clone(), router.center());
+        if center.level < MESSAGING_LEVEL {
+            return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL });
+        }
+        let channel = center.configured_channel(name).ok_or(Refusal::NoChannel)?;
+        let unit = center.services.get(&channel.service).ok_or(Refusal::NoChannel)?.unit.clone();
+        let book = AddressBook::new(node.rows.clone(), node.hasher.clone());
+        let (kind, service) = (channel.kind(), channel.service.clone());
+        Ok(Self { node, send: router.sender(), book, channel: name.to_owned(), kind, service, unit })
+    }
+
+    fn parse(&self, address: &str) -> Option<ChannelAddress> {
+        ChannelAddress::new(self.kind, address)
+    }
+
+    /// The rows of the valid addresses and of their alternative forms, in one round of reads.
+    async fn read(&self, addresses: &[String]) -> Result<Vec<AddressRows>, RequestError> {
+        let valid: Vec<ChannelAddress> =
+            addresses.iter().filter_map(|address| self.parse(address)).take(ADDRESSES_MAX).collect();
+        Ok(self.book.read(&self.channel, &valid).await?)
+    }
+
+    /// Whether these rows are those of one of the addresses, and not only of an alternative form.
+    fn is_among(&self, rows: &AddressRows, addresses: &[String]) -> bool {
+        addresses.iter().any(|address| self.parse(address).as_ref() == Some(&rows.address))
+    }
+
+    /// Stores `latest` for each address that has none, or an earlier one of the same thread.
+    async fn store_latest(
+        &self,
+        rows: &[AddressRows],
+        addresses: &[String],
+        latest: Latest,
+    ) -> Result<(), RequestError> {
+        let is_due = |rows: &&AddressRows| match rows.latest {
+            Some(known) => known.thread == latest.thread && known.position < latest.position,
+            None => self.is_among(rows, addresses),
+        };
+        let due: Vec<&AddressRows> = rows.iter().filter(is_due).collect();
+        Ok(self.book.store_latest(&due, latest).await?)
+    }
+}
+
+/// The metric's label.
+const fn outcome(result: &Result<Acknowledged, RequestError>) -> &'static str {
+    match result {
+        Ok(Acknowledged::Stored(_)) => "stored",
+        Ok(Acknowledged::Duplicate(_)) => "duplicate",
+        Ok(Acknowledged::Dropped(DropReason::Blocked)) => "blocked",
+        Ok(Acknowledged::Dropped(DropReason::Unmatched)) => "ignored",
+        Ok(Acknowledged::Dropped(DropReason::Rejected)) => "rejected",
+        Err(_) => "failed",
+    }
+}

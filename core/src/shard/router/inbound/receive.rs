@@ -1,0 +1,201 @@
+//! The steps of receiving one event: the flags, the conversation, and then the rows that follow from it. A
+//! redelivery repeats whatever step failed.
+
+use super::consent::{self, Signal};
+use super::thread::Submission;
+use super::{ADDRESSES_MAX, Inbox};
+use crate::contact::{Change, ChangeRequest, ContactRequest, Policy};
+use crate::session::event::ChannelEventKind;
+use crate::shard::api::RequestError;
+use crate::shard::api::messaging::inbound::{
+    Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
+};
+use crate::shard::api::request::Request;
+use crate::store::addresses::{AddressRows, Latest, event_id};
+use crate::types::Time;
+
+/// The sender of an event, or the recipient of a message that it reports on.
+struct Customer {
+    /// The current addresses.
+    addresses: Vec<String>,
+    /// Their rows, followed by those of previous addresses.
+    rows: Vec<AddressRows>,
+    flags: AddressFlags,
+}
+
+impl Inbox {
+    pub(super) async fn receive(&self, mut event: InboundEvent) -> Result<Acknowledged, RequestError> {
+        event.addresses.retain(|address| self.parse(address).is_some());
+        event.addresses.truncate(ADDRESSES_MAX);
+        if let InboundKind::Echo { correlation: Some(id), .. }
+        | InboundKind::Receipt(InboundReceipt { correlation: Some(id), .. }) = event.kind
+        {
+            return self.amend_one(id.session, &self.submission(event)).await;
+        }
+        if event.addresses.is_empty() {
+            return Ok(Acknowledged::Dropped(DropReason::Rejected));
+        }
+        let previous =
+            if let InboundKind::AddressChanged { previous } = &event.kind { &previous[..] } else { &[] };
+        let rows = self.read(&[&event.addresses[..], previous].concat()).await?;
+        let flags = AddressFlags::of(&rows, self.node.runtime.now());
+        let customer = Customer { addresses: event.addresses.clone(), rows, flags };
+        let (consent, is_blockable) = (self.consent_of(&event.kind), is_blockable(&event.kind));
+        let mut submission = self.submission(event);
+        submission.event.opted_out = customer.flags.opted_out;
+        submission.event.consent_at = consent::last_consent(&customer.rows);
+        // A start keyword is an ordinary message unless it ends an opt-out, or did so when it first arrived.
+        let is_signal = |opted_out: &bool| {
+            let is_known = customer.rows.iter().any(|rows| rows.flags.signals.contains(&submission.id.0));
+            let is_keyword = matches!(submission.event.kind, ChannelEventKind::Message(_));
+            *opted_out || customer.flags.opted_out || is_known || !is_keyword
+        };
+        if let Some(opted_out) = consent.filter(is_signal) {
+            self.receive_signal(customer, submission, opted_out).await
+        } else if is_blockable && customer.flags.block.is_some() {
+            Ok(Acknowledged::Dropped(DropReason::Blocked))
+        } else if submission.event.kind.starts_conversation() {
+            self.receive_message(customer, submission).await
+        } else {
+            self.receive_change(customer, &submission).await
+        }
+    }
+
+    /// Whether the event opts out (true) or in (false).
+    fn consent_of(&self, kind: &InboundKind) -> Option<bool> {
+        match kind {
+            InboundKind::OptOut => Some(true),
+            InboundKind::OptIn => Some(false),
+            InboundKind::Message(message) if self.kind.is_sms() => consent::keyword(&message.text),
+            _ => None,
+        }
+    }
+
+    async fn receive_signal(
+        &self,
+        mut customer: Customer,
+        mut submission: Submission,
+        opted_out: bool,
+    ) -> Result<Acknowledged, RequestError> {
+        let signal = Signal { id: &submission.id, opted_out, at: self.time_of(&submission) };
+        self.store_signal(&mut customer.rows, &signal).await?;
+        let event = &mut submission.event;
+        event.opted_out = customer.rows.iter().any(|rows| rows.flags.opted_out);
+        event.consent_at = consent::last_consent(&customer.rows);
+        (event.kind, event.address) = (ChannelEventKind::Consent, String::new());
+        let start = self.start(&customer.rows).ok_or(RequestError::Unknown)?;
+        Ok(match self.amend(start.at, &submission).await?.0 {
+            stored @ Acknowledged::Stored(_) => stored,
+            Acknowledged::Duplicate(_) | Acknowledged::Dropped(_) => Acknowledged::Stored(None),
+        })
+    }
+
+    async fn receive_message(
+        &self,
+        mut customer: Customer,
+        mut message: Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        let (id, at, sent_at) = (message.id.clone(), self.time_of(&message), message.event.sent_at);
+        // Except on SMS, a customer who writes again wants replies.
+        let opts_in = customer.flags.opted_out
+            && !self.kind.is_sms()
+            && !matches!(message.event.kind, ChannelEventKind::Echo { .. })
+            && customer.rows.iter().all(|rows| consent::may_follow(at, &rows.flags));
+        let last_consent = message.event.consent_at;
+        if opts_in {
+            (message.event.opted_out, message.event.consent_at) =
+                (false, consent::later_consent(at, last_consent));
+        }
+        let mut cursor = self.start(&customer.rows).ok_or(RequestError::Unknown)?;
+        let acknowledged = self.append(&mut cursor, message, &customer.addresses).await?;
+        let is_after_opt_out = match acknowledged {
+            Acknowledged::Stored(_) => true,
+            Acknowledged::Duplicate(_) => sent_at > Some(last_consent),
+            Acknowledged::Dropped(_) => return Ok(acknowledged),
+        };
+        if opts_in && is_after_opt_out {
+            self.store_signal(&mut customer.rows, &Signal { id: &id, opted_out: false, at }).await?;
+        }
+        self.remember(&mut customer, cursor.at).await?;
+        Ok(acknowledged)
+    }
+
+    async fn receive_change(
+        &self,
+        mut customer: Customer,
+        change: &Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        let start = self.start(&customer.rows).ok_or(RequestError::Unknown)?;
+        let (acknowledged, latest) = self.amend(start.at, change).await?;
+        if !matches!(change.event.kind, ChannelEventKind::Consent) {
+            return Ok(acknowledged);
+        }
+        // The address has changed.
+        self.copy_flags(&mut customer).await?;
+        let Some(latest) = latest else { return Ok(acknowledged) };
+        self.remember(&mut customer, latest).await?;
+        Ok(Acknowledged::Stored(Some(latest.session)))
+    }
+
+    /// Points the customer's addresses at a conversation. A new address beside known ones first gets their flags
+    /// and joins their contact, because its `latest` row ends the retries.
+    async fn remember(&self, customer: &mut Customer, latest: Latest) -> Result<(), RequestError> {
+        let is_new = |rows: &AddressRows| rows.latest.is_none() && self.is_among(rows, &customer.addresses);
+        if customer.rows.iter().any(is_new) && customer.rows.iter().any(|rows| rows.latest.is_some()) {
+            self.copy_flags(customer).await?;
+            self.add_to_contact(customer).await?;
+        }
+        self.store_latest(&customer.rows, &customer.addresses, latest).await
+    }
+
+    /// A customer keeps their opt-out and their block under a new address.
+    async fn copy_flags(&self, customer: &mut Customer) -> Result<(), RequestError> {
+        let AddressFlags { opted_out, block } = AddressFlags::of(&customer.rows, self.node.runtime.now());
+        let consent_at = consent::last_consent(&customer.rows);
+        for rows in &mut customer.rows {
+            let copied = self.book.change_flags(rows, |flags| {
+                flags.opted_out |= opted_out;
+                flags.consent_at = flags.consent_at.max(consent_at);
+                flags.block = block.clone().or(flags.block.take());
+            });
+            copied.await?;
+        }
+        Ok(())
+    }
+
+    async fn add_to_contact(&self, customer: &Customer) -> Result<(), RequestError> {
+        let known = customer.rows.iter().filter(|rows| rows.latest.is_some());
+        let mut addresses: Vec<String> = known.map(|rows| rows.address.key().to_owned()).collect();
+        addresses.extend_from_slice(&customer.addresses);
+        let (center, mut identifiers) = (self.node.centers.current(), Vec::new());
+        Policy::new(&center, Some(&self.service)).add_addresses(&mut identifiers, &self.channel, &addresses);
+        if identifiers.is_empty() {
+            return Ok(());
+        }
+        let id = event_id(&self.node.hasher, &["addresses", &self.channel, &addresses.join("\n")]);
+        let change =
+            Change::FindOrCreate { identifiers, attributes: Default::default(), unit: self.unit.clone() };
+        let request = ChangeRequest { author: format!("channel:{}", self.channel), id, change };
+        // A rejection by the directory is permanent, and must not fail the event.
+        (self.send)(Request::Contact(Box::new(ContactRequest::Change(request)))).await.map(drop)
+    }
+
+    /// The provider's time, but never one in the future.
+    fn time_of(&self, submission: &Submission) -> Time {
+        let now = self.node.runtime.now();
+        submission.event.sent_at.map_or(now, |at| at.min(now))
+    }
+}
+
+/// A blocked customer can still opt out and unsend, and reports about our own messages still count.
+const fn is_blockable(kind: &InboundKind) -> bool {
+    matches!(
+        kind,
+        InboundKind::Message(_)
+            | InboundKind::Choice { .. }
+            | InboundKind::Unsupported(_)
+            | InboundKind::Reaction { .. }
+            | InboundKind::Edit { .. }
+            | InboundKind::Typing(_)
+    )
+}

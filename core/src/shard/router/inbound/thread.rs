@@ -1,0 +1,262 @@
+//! Walks the thread of an address, by requests to the owners of its conversations, until one takes the event.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use super::Inbox;
+use crate::session::Refusal;
+use crate::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
+};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
+use crate::shard::api::request::Request;
+use crate::shard::api::{Principal, RequestError};
+use crate::shard::history::threads::successor;
+use crate::store::addresses::{AddressRows, Latest};
+use crate::types::{MessageId, SessionId};
+
+/// Requests for one event in one direction. `latest` is rarely more than one conversation behind.
+const STEPS_MAX: usize = 256;
+/// How often, and after how many milliseconds, an event is submitted again while a send is in flight.
+const SENDING_RETRIES: (usize, u64) = (40, 50);
+
+/// An event with the id under which it is stored.
+#[derive(Clone)]
+pub(super) struct Submission {
+    pub(super) id: MessageId,
+    pub(super) event: ChannelEvent,
+}
+
+/// A place in a thread.
+pub(super) struct Cursor {
+    pub(super) at: Latest,
+    /// What the conversation inherits if it must be created; `None` if it was acknowledged before.
+    inherits: Option<(Option<Reopened>, SendHistory)>,
+}
+
+/// An owner's response.
+enum Step {
+    Done(Acknowledged),
+    Redirect(Redirect),
+    /// The conversation does not exist.
+    Missing,
+}
+
+impl Inbox {
+    /// Where the walk starts: at the `latest` row of the first address that has one, or else at the first
+    /// conversation of the primary id. `None` without a valid address.
+    pub(super) fn start(&self, rows: &[AddressRows]) -> Option<Cursor> {
+        let known = || rows.iter().filter_map(|rows| rows.latest);
+        if let Some(first) = known().next() {
+            let at =
+                known().filter(|other| other.thread == first.thread).max_by_key(|other| other.position)?;
+            return Some(Cursor { at, inherits: None });
+        }
+        let session = self.book.first_conversation(&self.channel, &rows.first()?.address);
+        let at = Latest { thread: session, session, position: 0 };
+        Some(Cursor { at, inherits: Some((None, SendHistory::default())) })
+    }
+
+    /// The initial data of the conversation at the cursor, if it may be created. Replies go to `address`.
+    pub(super) fn birth(
+        &self,
+        cursor: &Cursor,
+        address: &str,
+        addresses: &[String],
+    ) -> Option<Box<SessionInit>> {
+        let (reopened, history) = cursor.inherits.clone()?;
+        let origin = ChannelOrigin {
+            name: self.channel.clone(),
+            address: address.to_owned(),
+            aliases: addresses.iter().filter(|other| *other != address).cloned().collect(),
+            position: cursor.at.position,
+            history,
+        };
+        Some(Box::new(SessionInit {
+            service: self.service.clone(),
+            unit: self.unit.clone(),
+            config: 0,
+            contact: BTreeMap::new(),
+            identity: None,
+            creator: Actor::System,
+            data: BTreeMap::new(),
+            reopened: reopened.map(Box::new),
+            channel: Some(Box::new(origin)),
+        }))
+    }
+
+    /// Stores a message in the thread's open conversation, or in a new one, unless any conversation has it.
+    pub(super) async fn append(
+        &self,
+        cursor: &mut Cursor,
+        mut message: Submission,
+        addresses: &[String],
+    ) -> Result<Acknowledged, RequestError> {
+        for _ in 0..STEPS_MAX {
+            message.event.birth = self.birth(cursor, &message.event.address, addresses);
+            match self.submit(cursor.at.session, &message).await? {
+                Step::Done(acknowledged) => return Ok(acknowledged),
+                Step::Redirect(Redirect::CheckPrevious(previous)) => {
+                    if let Some(duplicate) = self.look_back(previous, &message).await? {
+                        return Ok(duplicate);
+                    }
+                }
+                // The message is submitted again, because another node may have stored it in the meantime.
+                Step::Redirect(Redirect::Closed) => self.supersede(cursor.at.session).await?,
+                Step::Redirect(Redirect::Continue { reopened, history }) => {
+                    self.advance(cursor, reopened, history);
+                }
+                Step::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
+                Step::Missing | Step::Redirect(Redirect::NotFound { .. } | Redirect::Sending) => break,
+            }
+            // Each earlier conversation has now been searched, or began too early to have the message.
+            message.event.is_checked = true;
+        }
+        Err(RequestError::Unknown)
+    }
+
+    /// Whether the thread has an open conversation, at which the cursor then stands. Otherwise, if the last
+    /// conversation is final or `may_supersede` is set, it stands at the next one.
+    pub(super) async fn probe(&self, cursor: &mut Cursor, may_supersede: bool) -> Result<bool, RequestError> {
+        let probe = self.internal(ChannelEventKind::Probe);
+        for _ in 0..STEPS_MAX {
+            match self.submit(cursor.at.session, &probe).await? {
+                Step::Done(Acknowledged::Stored(_)) => return Ok(true),
+                Step::Redirect(Redirect::Closed) if may_supersede => {
+                    self.supersede(cursor.at.session).await?
+                }
+                Step::Redirect(Redirect::Continue { reopened, history }) => {
+                    self.advance(cursor, reopened, history);
+                }
+                Step::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
+                Step::Missing | Step::Redirect(Redirect::Closed) => return Ok(false),
+                Step::Done(_) | Step::Redirect(_) => break,
+            }
+        }
+        Err(RequestError::Unknown)
+    }
+
+    /// Submits an event that never creates a conversation: to the latest one, and if it names a message, to the
+    /// one before. Also returns the latest conversation that exists.
+    pub(super) async fn amend(
+        &self,
+        start: Latest,
+        change: &Submission,
+    ) -> Result<(Acknowledged, Option<Latest>), RequestError> {
+        let (mut at, mut existing, mut before_start) = (start, None, None);
+        for _ in 0..STEPS_MAX {
+            let (previous, is_last) = match self.submit(at.session, change).await? {
+                Step::Done(acknowledged) => return Ok((acknowledged, Some(at))),
+                Step::Redirect(Redirect::NotFound { previous, is_last }) => (previous, is_last),
+                Step::Redirect(_) => return Err(RequestError::Unknown),
+                Step::Missing => break,
+            };
+            if existing.replace(at).is_none() {
+                before_start = previous.filter(|_| change.event.kind.refers_to().is_some());
+            }
+            if is_last {
+                break;
+            }
+            at = self.next(at);
+        }
+        match before_start {
+            Some(previous) => Ok((self.amend_one(previous, change).await?, existing)),
+            None => Ok((Acknowledged::Dropped(DropReason::Unmatched), existing)),
+        }
+    }
+
+    /// Submits an event to this conversation and no other.
+    pub(super) async fn amend_one(
+        &self,
+        session: SessionId,
+        change: &Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        Ok(match self.submit(session, change).await? {
+            Step::Done(acknowledged) => acknowledged,
+            Step::Redirect(_) | Step::Missing => Acknowledged::Dropped(DropReason::Unmatched),
+        })
+    }
+
+    /// Searches this conversation for the message, and earlier ones as long as they may have it.
+    async fn look_back(
+        &self,
+        mut session: SessionId,
+        message: &Submission,
+    ) -> Result<Option<Acknowledged>, RequestError> {
+        let mut lookup = Submission { id: message.id.clone(), ..self.internal(ChannelEventKind::LookUp) };
+        (lookup.event.sent_at, lookup.event.search_all) = (message.event.sent_at, message.event.search_all);
+        for _ in 0..STEPS_MAX {
+            match self.submit(session, &lookup).await? {
+                Step::Done(duplicate @ Acknowledged::Duplicate(_)) => return Ok(Some(duplicate)),
+                Step::Redirect(Redirect::NotFound { previous: Some(previous), .. }) => session = previous,
+                Step::Redirect(Redirect::NotFound { previous: None, .. }) | Step::Missing => break,
+                Step::Done(_) | Step::Redirect(_) => return Err(RequestError::Unknown),
+            }
+        }
+        Ok(None)
+    }
+
+    async fn supersede(&self, session: SessionId) -> Result<(), RequestError> {
+        self.submit(session, &self.internal(ChannelEventKind::Supersede)).await.map(drop)
+    }
+
+    fn next(&self, at: Latest) -> Latest {
+        Latest { session: successor(&self.node.hasher, at.session), position: at.position + 1, ..at }
+    }
+
+    fn advance(&self, cursor: &mut Cursor, reopened: Reopened, history: SendHistory) {
+        *cursor = Cursor { at: self.next(cursor.at), inherits: Some((Some(reopened), history)) };
+    }
+
+    /// A conversation that existed is gone. Its id must not be used again (rule 14).
+    fn skip_missing(&self, cursor: &mut Cursor) {
+        let reopened = Reopened { thread: cursor.at.thread, reopens: cursor.at.session, last_agent: None };
+        self.advance(cursor, reopened, SendHistory::default());
+    }
+
+    /// A request of the node's own, which stores no provider's event.
+    fn internal(&self, kind: ChannelEventKind) -> Submission {
+        Submission { id: MessageId("thread".into()), event: ChannelEvent::new(&self.channel, kind) }
+    }
+
+    /// Sends one request, and repeats it for a moment while the owner waits for the response to a send.
+    async fn submit(&self, session: SessionId, submission: &Submission) -> Result<Step, RequestError> {
+        let (mut retries, pause) = SENDING_RETRIES;
+        loop {
+            let event = Box::new(ChannelEvent { may_wait: retries > 0, ..submission.event.clone() });
+            let (id, act) = (submission.id.clone(), Act::ReceiveChannelEvent(event));
+            let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+            let ask = ActRequest { by: Actor::System, id, after: None, act };
+            let step = match (self.send)(Request::Change { who, session, ask }).await {
+                Ok(response) if response.clone().into_receipt()?.repeated => {
+                    Step::Done(Acknowledged::Duplicate(session))
+                }
+                Ok(_) => Step::Done(Acknowledged::Stored(Some(session))),
+                Err(RequestError::Refused(refusal)) => rejected(refusal)?,
+                Err(error) => return Err(error),
+            };
+            if retries == 0 || !matches!(step, Step::Redirect(Redirect::Sending)) {
+                return Ok(step);
+            }
+            retries -= 1;
+            self.node.runtime.sleep(Duration::from_millis(pause)).await;
+        }
+    }
+}
+
+/// Only a rejection of the content is permanent. After any other, the provider must redeliver the event.
+fn rejected(refusal: Refusal) -> Result<Step, RequestError> {
+    let dropped = |why| Ok(Step::Done(Acknowledged::Dropped(why)));
+    match refusal {
+        Refusal::Redirect(redirect) => Ok(Step::Redirect(*redirect)),
+        Refusal::NoSession => Ok(Step::Missing),
+        Refusal::Stopped | Refusal::NoMessage => dropped(DropReason::Unmatched),
+        // The owner may not have loaded the configuration that this node has.
+        Refusal::Malformed { field: "service", .. } => Err(RequestError::Unknown),
+        Refusal::Malformed { .. } | Refusal::TooLarge { .. } | Refusal::NotAllowed => {
+            dropped(DropReason::Rejected)
+        }
+        _ => Err(RequestError::Unknown),
+    }
+}

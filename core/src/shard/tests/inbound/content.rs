@@ -1,0 +1,229 @@
+//! What a conversation stores for each kind of event, and that flows, masks and workbins apply to it.
+
+use super::super::life::{accepted, auditor, staff};
+use super::{Inbox, stored, text, with_inbox};
+use crate::limits;
+use crate::session::ParkStage;
+use crate::session::content::{Answer, Rich};
+use crate::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
+use crate::session::input::Act;
+use crate::shard::api::messaging::inbound::{
+    Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage,
+};
+use crate::shard::api::{Delivery, Mailbox};
+use crate::types::{Seq, SessionId};
+
+const CARD: &str = "4111 1111 1111 1111";
+const MASKED: &str = "**** **** **** 1111";
+const UNMATCHED: Acknowledged = Acknowledged::Dropped(DropReason::Unmatched);
+const REJECTED: Acknowledged = Acknowledged::Dropped(DropReason::Rejected);
+
+fn files(caption: &str, count: usize) -> InboundMessage {
+    let file = MediaRef { location: CARD.into(), name: Some(format!("{CARD}.pdf")), ..MediaRef::default() };
+    InboundMessage { text: caption.into(), files: vec![file; count], reply_to: None }
+}
+
+fn reaction(target: &str, emoji: Option<&str>) -> InboundKind {
+    InboundKind::Reaction { target: target.into(), emoji: emoji.map(str::to_owned) }
+}
+
+fn edit(target: &str, text: &str, revision: u64) -> InboundKind {
+    InboundKind::Edit { target: target.into(), text: text.into(), revision: Some(revision) }
+}
+
+fn echo(text: &str) -> InboundKind {
+    InboundKind::Echo { message: files(text, 0), correlation: None }
+}
+
+impl Inbox {
+    /// The events of the provider's message with this id.
+    async fn seqs(&self, session: SessionId, id: &str) -> Vec<Seq> {
+        let has_id =
+            |event: &Event| event.what.meta()?.provider_id.as_ref().filter(|own| *own == id).map(drop);
+        self.pick(session, |event| has_id(event).map(|()| event.seq)).await
+    }
+
+    async fn is_parked(&self, session: SessionId) -> bool {
+        let parking = self.node.router.summary(auditor(), session).await.unwrap().head.parking;
+        parking.is_some_and(|parking| parking.stage == ParkStage::Parked)
+    }
+
+    async fn data(&self, session: SessionId, key: &str) -> Option<String> {
+        self.node.router.summary(auditor(), session).await.unwrap().data.remove(key)
+    }
+}
+
+#[test]
+fn channel_text_is_normalized_masked_and_then_split() {
+    with_inbox(async |inbox| {
+        let session = stored(inbox.send("wa", "m1", text(&format!("card\r\n{CARD}\u{0}"))).await);
+        let filler = "é".repeat(limits::TEXT_BYTES / 2 - 5);
+        stored(inbox.send("wa", "m2", text(&format!("{filler} {CARD} end"))).await);
+        stored(inbox.send("wa", "m3", InboundKind::Unsupported("poll".into())).await);
+        let texts = inbox.texts(session).await;
+        assert_eq!([&texts[0], &texts[3]], [&format!("card\n{MASKED}"), "Unsupported message (poll)"]);
+        assert_eq!(
+            (texts[1].len(), texts[1..3].concat()),
+            (limits::TEXT_BYTES, format!("{filler} {MASKED} end"))
+        );
+
+        stored(inbox.send("wa", "m4", text(&"x".repeat(3 << 20))).await);
+        let huge = inbox.texts(session).await[4..].concat();
+        assert!(huge.len() == CHANNEL_TEXT_BYTES && huge.ends_with('…'));
+        assert_eq!(inbox.send("wa", "m5", text(" \u{7}")).await, REJECTED);
+        let nobody = InboundEvent { addresses: vec![String::new()], ..inbox.event("m6", text("Hello")) };
+        assert_eq!(inbox.deliver("wa", &nobody).await, REJECTED);
+    });
+}
+
+#[test]
+fn a_message_with_files_is_one_unit_for_duplicates_quotes_and_unsends() {
+    with_inbox(async |inbox| {
+        let session = stored(inbox.send("wa", "m1", InboundKind::Message(files("Look", 2))).await);
+        assert_eq!(inbox.send("wa", "m1", text("Look")).await, Acknowledged::Duplicate(session));
+        let parts = inbox.seqs(session, "m1").await;
+        let pending = |event: &Event| match &event.what {
+            EventKind::AttachmentPending(pending) => Some(pending.media.clone()),
+            _ => None,
+        };
+        let expected =
+            MediaRef { location: CARD.into(), name: Some(format!("{MASKED}.pdf")), ..MediaRef::default() };
+        assert_eq!((parts.len(), inbox.pick(session, pending).await), (3, vec![expected; 2]));
+
+        for (id, quoted) in [("m2", "m1"), ("m3", "unknown")] {
+            let message = InboundMessage { reply_to: Some(quoted.into()), ..files("This one", 0) };
+            stored(inbox.send("wa", id, InboundKind::Message(message)).await);
+        }
+        assert_eq!(inbox.pick(session, |event| event.what.meta()?.reply_to).await, parts[..1]);
+
+        let unsend = inbox.event("m1", InboundKind::Unsend { target: "m1".into() });
+        stored(inbox.deliver("wa", &unsend).await);
+        assert_eq!(inbox.deliver("wa", &unsend).await, Acknowledged::Duplicate(session));
+        let deleted = |event: &Event| match &event.what {
+            EventKind::MessageDeleted(deleted) => Some(deleted.seq),
+            _ => None,
+        };
+        assert_eq!(inbox.pick(session, deleted).await, parts);
+    });
+}
+
+#[test]
+fn edits_are_masked_and_apply_only_to_the_customers_messages() {
+    with_inbox(async |inbox| {
+        assert_eq!(inbox.send("wa", "m1", edit("m1", "early", 1)).await, UNMATCHED);
+        let session = stored(inbox.send("wa", "m1", text("Hello")).await);
+        stored(inbox.send("wa", "e1", echo("From the app")).await);
+        let first = inbox.event("m1", edit("m1", CARD, 1));
+        stored(inbox.deliver("wa", &first).await);
+        stored(inbox.send("wa", "m1", edit("m1", "Hi", 2)).await);
+        assert_eq!(inbox.deliver("wa", &first).await, Acknowledged::Duplicate(session));
+        assert_eq!(inbox.send("wa", "e1", edit("e1", "Forged", 1)).await, REJECTED);
+        let edited = |event: &Event| match &event.what {
+            EventKind::MessageEdited(edited) => Some((edited.seq, edited.text.clone(), event.masked)),
+            _ => None,
+        };
+        let seq = inbox.seqs(session, "m1").await[0];
+        assert_eq!(inbox.pick(session, edited).await, [(seq, MASKED.into(), 1), (seq, "Hi".into(), 0)]);
+        inbox.archive(session).await;
+        assert_eq!(inbox.send("wa", "m1", edit("m1", "Too late", 3)).await, UNMATCHED);
+    });
+}
+
+#[test]
+fn a_reaction_reaches_the_previous_conversation_and_creates_none() {
+    with_inbox(async |inbox| {
+        let first = stored(inbox.send("wa", "m1", text("Hello")).await);
+        // The agent's wrap-up keeps it from stopping.
+        inbox.node.serve("ann", first).await;
+        inbox.close(first).await;
+        assert_eq!(stored(inbox.send("wa", "r1", reaction("m1", Some("👍"))).await), first);
+        assert_eq!(inbox.node.router.open_conversation("wa", &[super::KIM.into()]).await, Ok(None));
+        assert_ne!(stored(inbox.send("wa", "m2", text("Hello again")).await), first);
+        assert_eq!(stored(inbox.send("wa", "r2", reaction("m1", None)).await), first);
+        assert_eq!(inbox.send("wa", "r3", reaction("unknown", Some("👍"))).await, UNMATCHED);
+    });
+}
+
+#[test]
+fn a_flow_gets_the_title_of_a_typed_or_pressed_choice() {
+    with_inbox(async |inbox| {
+        let choice = |to, picked: &str| InboundKind::Choice {
+            text: "Inv…".into(),
+            answer: Answer { to, picked: vec![picked.into()], values: Vec::new() },
+        };
+        for (address, picked) in [("1", None), ("2", Some("#1")), ("3", Some("Invoice"))] {
+            let send = async |id: &str, kind| {
+                let event = InboundEvent { addresses: vec![address.into()], ..inbox.event(id, kind) };
+                stored(inbox.deliver("menu", &event).await)
+            };
+            let session = send("m1", text("Order")).await;
+            assert_eq!(inbox.data(session, "customer.topic").await, None, "nothing was asked yet");
+            let is_question = |event: &Event| {
+                matches!(&event.what, EventKind::Message { rich: Some(rich), .. }
+                if matches!(**rich, Rich::Content(_)))
+            };
+            let question = inbox.pick(session, |event| is_question(event).then_some(event.seq)).await[0];
+            send("m2", picked.map_or(text("2"), |picked| choice(question, picked))).await;
+            send("m3", text("1")).await;
+            assert_eq!(inbox.data(session, "customer.topic").await.as_deref(), Some("Invoice"));
+            assert_eq!(inbox.data(session, "customer.count").await.as_deref(), Some("1"));
+            assert_eq!(inbox.texts(session).await, ["Order", picked.map_or("2", |_| "Invoice"), "1"]);
+            send("m4", choice(Seq(1), "#7")).await;
+            assert_eq!(inbox.texts(session).await[3], "Inv…", "a stale button counts as its text");
+        }
+    });
+}
+
+#[test]
+fn a_message_a_file_and_a_reaction_wake_a_conversation_in_its_workbin() {
+    let replies = [text("Here"), InboundKind::Message(files("", 1)), reaction("m1", Some("👍"))];
+    for reply in replies {
+        with_inbox(async |inbox| {
+            let session = stored(inbox.send("wa", "m1", text("Hello")).await);
+            inbox.node.serve("ann", session).await;
+            accepted(
+                &inbox.node.ask(&staff("ann"), session, ("park", None, Act::Park(Park::default()))).await,
+            );
+            for (id, quiet) in [("q1", reaction("m1", None)), ("q2", edit("m1", "Hi", 1)), ("q3", echo("Hi"))]
+            {
+                stored(inbox.send("wa", id, quiet).await);
+            }
+            assert!(inbox.is_parked(session).await);
+            stored(inbox.send("wa", "m2", reply).await);
+            assert!(!inbox.is_parked(session).await);
+        });
+    }
+}
+
+#[test]
+fn an_external_echo_opens_a_parked_conversation_without_a_flow() {
+    with_inbox(async |inbox| {
+        let session = stored(inbox.send("menu", "e1", echo("Your order is ready")).await);
+        assert_eq!(
+            inbox.send("menu", "e1", echo("Your order is ready")).await,
+            Acknowledged::Duplicate(session)
+        );
+        assert!(inbox.is_parked(session).await);
+        let external = |event: &Event| match &event.what {
+            EventKind::Message { meta, .. } => Some(meta.as_ref().is_some_and(|meta| meta.external)),
+            _ => None,
+        };
+        assert_eq!(inbox.pick(session, external).await, [true]);
+        assert_eq!(stored(inbox.send("menu", "m1", text("Thanks")).await), session);
+        let queued = |event: &Event| matches!(event.what, EventKind::Queued { .. }).then_some(());
+        assert_eq!(inbox.pick(session, queued).await.len(), 1);
+    });
+}
+
+#[test]
+fn typing_on_a_channel_is_shown_and_never_stored() {
+    with_inbox(async |inbox| {
+        assert_eq!(inbox.send("wa", "", InboundKind::Typing(true)).await, UNMATCHED);
+        let session = stored(inbox.send("wa", "m1", text("Hello")).await);
+        let (to, mut from) = Mailbox::open(64);
+        inbox.node.router.attach(auditor(), session, Seq(0), to).await.unwrap();
+        stored(inbox.send("wa", "", InboundKind::Typing(true)).await);
+        let mut deliveries = std::iter::from_fn(|| from.try_recv().ok());
+        assert!(deliveries.any(|delivery| matches!(delivery, Delivery::Typing { on: true, .. })));
+    });
+}

@@ -1,0 +1,83 @@
+//! Opt-outs and blocks, which outlive conversations.
+
+use super::{Inbox, KIM, stored, text, with_inbox};
+use crate::session::event::{Event, EventKind};
+use crate::shard::api::messaging::inbound::{Acknowledged, Block, DropReason, InboundEvent, InboundKind};
+use crate::types::SessionId;
+
+const BLOCKED: Acknowledged = Acknowledged::Dropped(DropReason::Blocked);
+
+impl Inbox {
+    async fn is_opted_out(&self, channel: &str) -> bool {
+        self.node.router.address_flags(channel, KIM).await.unwrap().opted_out
+    }
+
+    async fn opt_outs(&self, session: SessionId) -> Vec<bool> {
+        let change = |event: &Event| match &event.what {
+            EventKind::OptOutChanged(change) => Some(change.opted_out),
+            _ => None,
+        };
+        self.pick(session, change).await
+    }
+}
+
+#[test]
+fn sms_keywords_change_the_opt_out_once_and_start_no_conversation() {
+    with_inbox(async |inbox| {
+        let sms = async |id: &str, body: &str| {
+            inbox.deliver("sms", &InboundEvent { sent_at: None, ..inbox.event(id, text(body)) }).await
+        };
+        assert_eq!(sms("s1", "Stop").await, Acknowledged::Stored(None));
+        let session = stored(sms("m1", "One more question").await);
+        assert!(inbox.is_opted_out("sms").await && !inbox.is_opted_out("wa").await);
+        for (id, body) in [("s2", "START"), ("s1", "Stop"), ("s2", "START")] {
+            sms(id, body).await;
+            assert!(!inbox.is_opted_out("sms").await, "after {id}");
+        }
+        stored(sms("m2", "start").await);
+        stored(sms("s3", "STOP").await);
+        assert_eq!(inbox.opt_outs(session).await, [true, false, true]);
+        assert_eq!(inbox.texts(session).await, ["One more question", "start"]);
+    });
+}
+
+#[test]
+fn on_other_channels_only_a_new_message_ends_an_opt_out() {
+    with_inbox(async |inbox| {
+        let old = inbox.event("m1", text("STOP"));
+        let session = stored(inbox.deliver("wa", &old).await);
+        assert!(!inbox.is_opted_out("wa").await);
+        let signal = inbox.event("o1", InboundKind::OptOut);
+        stored(inbox.deliver("wa", &signal).await);
+        assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Duplicate(session));
+        assert!(inbox.is_opted_out("wa").await);
+        stored(inbox.send("wa", "m2", text("Hello again")).await);
+        inbox.deliver("wa", &signal).await;
+        assert!(!inbox.is_opted_out("wa").await);
+        inbox.node.router.set_opted_out("wa", KIM, true).await.unwrap();
+        assert_eq!(inbox.opt_outs(session).await, [true, false, true]);
+    });
+}
+
+#[test]
+fn a_blocked_sender_is_dropped_and_counted_until_the_block_ends() {
+    with_inbox(async |inbox| {
+        let router = &inbox.node.router;
+        let counter = crate::metrics::messaging().inbound.with_label_values(&["wa", "blocked"]);
+        let block = Block { until: inbox.now().plus(60_000), by: "agent:ann".into() };
+        router.set_block("wa", &[format!("+{KIM}")], Some(block.clone())).await.unwrap();
+        assert_eq!(router.address_flags("wa", KIM).await.unwrap().block, Some(block.clone()));
+        assert_eq!(inbox.send("wa", "m1", text("Spam")).await, BLOCKED);
+        let renamed =
+            |id: &str, kind| InboundEvent { addresses: vec!["DE.2".into()], ..inbox.event(id, kind) };
+        inbox.deliver("wa", &renamed("c1", InboundKind::AddressChanged { previous: vec![KIM.into()] })).await;
+        assert_eq!(inbox.deliver("wa", &renamed("m2", text("Spam"))).await, BLOCKED);
+        assert_eq!(counter.get(), 2);
+        assert_eq!(router.open_conversation("wa", &[KIM.into()]).await, Ok(None));
+
+        router.set_block("wa", &["DE.2".into()], None).await.unwrap();
+        stored(inbox.deliver("wa", &renamed("m3", text("Sorry"))).await);
+        inbox.clock.advance(60_000);
+        stored(inbox.send("wa", "m4", text("Sorry")).await);
+    });
+}

@@ -1,0 +1,165 @@
+//! Channel events through a node's router: threads, duplicates, content and flags.
+
+mod content;
+mod flags;
+mod threads;
+
+use std::sync::Arc;
+
+use super::life::{Clock, Node, accepted, auditor, center, live};
+use crate::runtime::Real;
+use crate::session::event::{Event, EventKind};
+use crate::session::input::Act;
+use crate::session::{Phase, Refusal};
+use crate::shard::api::RequestError;
+use crate::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::types::{SessionId, Time};
+
+const KIM: &str = "4915155501234";
+
+/// The channels `wa` and `sms`, and `menu`, whose service has a flow.
+const CHANNELS: &str = r#"
+[messaging]
+public_url = "https://chat.example.com"
+[service.inbox]
+unit = "demo"
+queue = "support"
+async = true
+[service.menu]
+unit = "demo"
+queue = "support"
+async = true
+flow = "menu"
+[channel.wa]
+kind = "whatsapp"
+service = "inbox"
+business_account_id = "1"
+phone_number_id = "2"
+token = "EAAtokentokentokentoken"
+app_secret = "0123456789abcdef0123456789abcdef"
+[channel.sms]
+kind = "twilio"
+service = "inbox"
+account_sid = "AC1"
+auth_token = "0123456789abcdef0123456789abcdef"
+from = "+15550100123"
+[channel.menu]
+kind = "telegram"
+service = "menu"
+token = "123456:abcdefghijklmnopqrstuvwxyz"
+[[flow.menu]]
+step = "topic"
+ask = "What is it about?"
+choices = ["Order", "Invoice"]
+save = "customer.topic"
+[[flow.menu]]
+step = "count"
+ask = "How many?"
+save = "customer.count"
+[[flow.menu]]
+step = "agent"
+queue = "support"
+[[flow.menu]]
+step = "closed"
+ask = "How was it?"
+choices = ["Good", "Bad"]
+save = "customer.rating"
+"#;
+
+/// A node with channels.
+struct Inbox {
+    node: Node,
+    clock: Arc<Clock>,
+}
+
+/// Runs a test on a new node.
+fn with_inbox(test: impl AsyncFnOnce(&Inbox)) {
+    live(async { test(&Inbox::start(&Disk::new(), &Clock::new()).await).await });
+}
+
+fn text(text: &str) -> InboundKind {
+    InboundKind::Message(InboundMessage { text: text.into(), ..InboundMessage::default() })
+}
+
+#[track_caller]
+fn stored(acknowledged: Acknowledged) -> SessionId {
+    let Acknowledged::Stored(Some(session)) = acknowledged else { panic!("not stored: {acknowledged:?}") };
+    session
+}
+
+impl Inbox {
+    async fn start(disk: &Disk, clock: &Arc<Clock>) -> Self {
+        let node = Node::start(disk, clock).await.unwrap();
+        if node.router.center().version == 1 {
+            node.router.apply_center(1, center() + CHANNELS).await.unwrap();
+        }
+        Self { node, clock: clock.clone() }
+    }
+
+    fn now(&self) -> Time {
+        self.clock.runtime().now()
+    }
+
+    /// An event of Kim's that was sent just now.
+    fn event(&self, id: &str, kind: InboundKind) -> InboundEvent {
+        InboundEvent {
+            addresses: vec![KIM.into()],
+            provider_id: id.into(),
+            sent_at: Some(self.now()),
+            nick: Some("Kim".into()),
+            facts: Default::default(),
+            kind,
+        }
+    }
+
+    async fn deliver(&self, channel: &str, event: &InboundEvent) -> Acknowledged {
+        self.node.router.receive(channel, event.clone()).await.unwrap()
+    }
+
+    async fn send(&self, channel: &str, id: &str, kind: InboundKind) -> Acknowledged {
+        self.deliver(channel, &self.event(id, kind)).await
+    }
+
+    async fn events(&self, session: SessionId) -> Vec<Arc<Event>> {
+        self.node.all(session).await.unwrap()
+    }
+
+    async fn pick<T>(&self, session: SessionId, pick: impl Fn(&Event) -> Option<T>) -> Vec<T> {
+        self.events(session).await.iter().filter_map(|event| pick(event)).collect()
+    }
+
+    /// The texts that came from the channel.
+    async fn texts(&self, session: SessionId) -> Vec<String> {
+        let text = |event: &Event| match &event.what {
+            EventKind::Message { text, meta: Some(meta), .. } if meta.is_from_channel() => Some(text.clone()),
+            _ => None,
+        };
+        self.pick(session, text).await
+    }
+
+    async fn close(&self, session: SessionId) {
+        accepted(&self.node.ask(&auditor(), session, ("close", None, Act::Close)).await);
+    }
+
+    /// Closes a conversation, and waits until only its record is left.
+    async fn archive(&self, session: SessionId) {
+        self.close(session).await;
+        let (to, _from) = crate::shard::api::Mailbox::open(4_096);
+        until(async || {
+            let page = self.node.router.page(auditor(), session, Default::default(), 1).await.unwrap();
+            let attached = || self.node.router.attach(auditor(), session, page.next, to.clone());
+            page.phase == Phase::Stopped && attached().await == Err(RequestError::Refused(Refusal::Stopped))
+        })
+        .await;
+    }
+}
+
+async fn until(is_done: impl AsyncFn() -> bool) {
+    let runtime = Real::start();
+    let deadline = runtime.now().plus(10_000);
+    while !is_done().await {
+        assert!(runtime.now() < deadline, "the condition did not become true");
+        tokio::task::yield_now().await;
+    }
+}

@@ -1,0 +1,247 @@
+//! Which conversation takes a message, and that none takes it twice.
+
+use bytes::Bytes;
+use futures_util::future::join_all;
+
+use super::super::life::{Clock, accepted, auditor, birth, customer, live, session};
+use super::{Inbox, KIM, stored, text, until, with_inbox};
+use crate::contact::{ChannelAddress, Identifier};
+use crate::session::Refusal;
+use crate::session::event::{Event, EventKind};
+use crate::session::input::Act;
+use crate::shard::api::RequestError;
+use crate::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, ThreadState};
+use crate::shard::api::request::Request;
+use crate::store::addresses::{AddressBook, Latest};
+use crate::store::contacts::Hasher;
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::{Batch, Mutation, Rows as _, Table};
+use crate::types::{ContactId, PartyId, SessionId};
+
+const DAY: u64 = 86_400_000;
+
+impl Inbox {
+    async fn contact(&self, session: SessionId) -> (ContactId, bool) {
+        let link = async || self.node.router.contacts().link(session).await.unwrap();
+        until(async || link().await.is_some()).await;
+        link().await.map(|link| (link.contact, link.verified)).unwrap()
+    }
+
+    fn hasher(&self) -> Hasher {
+        Hasher::new(&self.node.router.secret())
+    }
+}
+
+#[test]
+fn a_redelivered_channel_message_is_stored_once_across_a_restart() {
+    let (clock, disk) = (Clock::new(), Disk::new());
+    let first = live(async {
+        let inbox = Inbox::start(&disk, &clock).await;
+        let first = stored(inbox.send("wa", "m1", text("Hello")).await);
+        assert_eq!(inbox.send("wa", "m1", text("Other content")).await, Acknowledged::Duplicate(first));
+        assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), first);
+        assert_ne!(stored(inbox.send("sms", "m1", text("Hello")).await), first);
+        first
+    });
+    disk.kill();
+    live(async {
+        let inbox = Inbox::start(&disk, &clock).await;
+        assert_eq!(inbox.send("wa", "m1", text("Hello")).await, Acknowledged::Duplicate(first));
+        assert_eq!(stored(inbox.send("wa", "m3", text("Bye")).await), first);
+        assert_eq!(inbox.texts(first).await, ["Hello", "Hello", "Bye"]);
+    });
+}
+
+#[test]
+fn concurrent_channel_messages_meet_in_one_conversation() {
+    with_inbox(async |inbox| {
+        for round in 0..3 {
+            let ids: Vec<String> = (0..12).map(|n| format!("{round}.{}", n % 6)).collect();
+            let results = join_all(ids.iter().map(|id| inbox.send("wa", id, text(id)))).await;
+            let session = inbox.node.router.open_conversation("wa", &[KIM.into()]).await.unwrap().unwrap();
+            let count = |wanted: Acknowledged| results.iter().filter(|result| **result == wanted).count();
+            assert_eq!(count(Acknowledged::Stored(Some(session))), 6, "{results:?}");
+            assert_eq!(count(Acknowledged::Duplicate(session)), 6, "{results:?}");
+            let mut texts = inbox.texts(session).await;
+            texts.sort();
+            assert_eq!(texts, ids[..6]);
+            inbox.close(session).await;
+        }
+    });
+}
+
+#[test]
+fn a_duplicate_is_found_days_later_in_any_earlier_conversation() {
+    with_inbox(async |inbox| {
+        let mut earlier = Vec::new();
+        for id in ["m1", "m2", "m3"] {
+            let event = inbox.event(id, text(id));
+            let session = stored(inbox.deliver("wa", &event).await);
+            inbox.archive(session).await;
+            inbox.clock.advance(DAY);
+            earlier.push((event, session));
+        }
+        let late = InboundEvent { provider_id: "late".into(), ..earlier[0].0.clone() };
+        for is_open in [false, true] {
+            for (event, session) in &earlier {
+                assert_eq!(inbox.deliver("wa", event).await, Acknowledged::Duplicate(*session));
+            }
+            let open = inbox.node.router.open_conversation("wa", &[KIM.into()]).await.unwrap();
+            assert_eq!(open.is_some(), is_open, "a duplicate must not create a conversation");
+            assert_eq!(matches!(inbox.deliver("wa", &late).await, Acknowledged::Duplicate(_)), is_open);
+        }
+        let last = stored(inbox.send("wa", "m4", text("m4")).await);
+        let head = inbox.node.router.summary(auditor(), last).await.unwrap().head;
+        assert_eq!((head.thread, head.channel.as_deref()), (Some(earlier[0].1), Some("wa")));
+        assert_eq!(inbox.contact(last).await, (inbox.contact(earlier[0].1).await.0, true));
+    });
+}
+
+#[test]
+fn an_old_channel_id_is_found_beyond_the_ids_in_memory() {
+    with_inbox(async |inbox| {
+        let old = inbox.event("old", text("Old"));
+        let session = stored(inbox.deliver("wa", &old).await);
+        for round in 0..44 {
+            let ids: Vec<String> = (0..25).map(|n| format!("{round}.{n}")).collect();
+            join_all(ids.iter().map(|id| inbox.send("wa", id, text("x")))).await;
+        }
+        assert_eq!(inbox.send("wa", "20.0", text("x")).await, Acknowledged::Duplicate(session));
+        inbox.clock.advance(61_000);
+        assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Duplicate(session));
+        stored(inbox.deliver("wa", &InboundEvent { provider_id: "delayed".into(), ..old }).await);
+        stored(inbox.send("wa", "u", InboundKind::Unsend { target: "old".into() }).await);
+        assert_eq!(inbox.texts(session).await.len(), 1_102);
+    });
+}
+
+#[test]
+fn the_latest_row_may_lag_or_name_a_conversation_that_is_gone() {
+    with_inbox(async |inbox| {
+        let first = stored(inbox.send("wa", "m1", text("1")).await);
+        inbox.archive(first).await;
+        let second = stored(inbox.send("wa", "m2", text("2")).await);
+        let key = inbox.hasher().hash("channel address", &[b"wa", format!("+{KIM}").as_bytes()]);
+        let partition = Bytes::copy_from_slice(&key.to_be_bytes());
+        let mutations = vec![Mutation::DeletePartition { table: Table::ChannelAddresses, partition }];
+        inbox.node.store.write(Batch { mutations }).await.unwrap();
+        let book = AddressBook::new(inbox.node.store.clone(), inbox.hasher());
+        let address = ChannelAddress::new(crate::center::messaging::ChannelKind::Whatsapp, KIM).unwrap();
+        let read = async || book.read("wa", std::slice::from_ref(&address)).await.unwrap().remove(0);
+        assert_eq!(read().await.latest, None);
+        assert_eq!(stored(inbox.send("wa", "m3", text("3")).await), second);
+        assert_eq!(read().await.latest, Some(Latest { thread: first, session: second, position: 1 }));
+
+        let gone = Latest { thread: first, session: session(9), position: 5 };
+        for latest in [gone, Latest { thread: first, session: first, position: 0 }] {
+            book.store_latest(&[&read().await], latest).await.unwrap();
+        }
+        assert_eq!(read().await.latest, Some(gone), "a late write must not move the row back");
+        let next = stored(inbox.send("wa", "m4", text("4")).await);
+        assert!(![first, second, gone.session].contains(&next));
+        assert_eq!(stored(inbox.send("wa", "m5", text("5")).await), next);
+    });
+}
+
+#[test]
+fn a_customer_keeps_thread_and_contact_under_other_addresses() {
+    with_inbox(async |inbox| {
+        let from = |addresses: &[&str], id: &str, kind| InboundEvent {
+            addresses: addresses.iter().map(|address| (*address).to_owned()).collect(),
+            ..inbox.event(id, kind)
+        };
+        let session = stored(inbox.deliver("wa", &from(&["+5511987650123"], "m1", text("1"))).await);
+        let (contact, _) = inbox.contact(session).await;
+        let changed = InboundKind::AddressChanged { previous: vec!["BR.1".into()] };
+        for event in [
+            from(&["551187650123"], "m2", text("2")),
+            from(&["BR.1", "551187650123"], "m3", text("3")),
+            from(&["BR.1"], "m4", text("4")),
+            from(&["BR.2"], "m5", changed),
+            from(&["BR.2"], "m6", text("6")),
+        ] {
+            assert_eq!(stored(inbox.deliver("wa", &event).await), session, "{}", event.provider_id);
+        }
+        let reply_to = inbox.pick(session, |event| event.what.meta()?.address.clone()).await;
+        assert_eq!(reply_to, ["+5511987650123", "551187650123", "551187650123", "BR.1", "BR.2"]);
+        let contact = inbox.node.router.contacts().contact(contact).await.unwrap().unwrap();
+        assert!(contact.identifiers().contains(&Identifier::channel("wa", "BR.2")));
+        assert!(contact.identifiers().contains(&Identifier::provider_phone("5511987650123")));
+    });
+}
+
+#[test]
+fn a_channel_number_meets_the_contact_with_that_phone_number() {
+    with_inbox(async |inbox| {
+        let Act::Create { birth: mut init, customer: nick, text: none } = birth() else { unreachable!() };
+        init.contact.insert("phone".into(), "+49 151 5550 1234".into());
+        let create = Act::Create { birth: init, customer: nick, text: none };
+        accepted(&inbox.node.ask(&customer(), session(1), ("create", None, create)).await);
+        let (web, _) = inbox.contact(session(1)).await;
+        for (channel, is_same) in [("wa", true), ("sms", true), ("menu", false)] {
+            let session = stored(inbox.send(channel, "m1", text("Hello")).await);
+            assert_eq!(inbox.contact(session).await.0 == web, is_same, "{channel}");
+        }
+    });
+}
+
+#[test]
+fn a_channels_customer_is_never_away_and_no_token_stands_for_them() {
+    with_inbox(async |inbox| {
+        let (router, denied) = (&inbox.node.router, RequestError::Refused(Refusal::NoSession));
+        let session = stored(inbox.send("wa", "m1", text("Hello")).await);
+        assert_eq!(inbox.node.say(&customer(), session, ("x", None, "forged")).await, Err(denied.clone()));
+        assert_eq!(router.page(customer(), session, Default::default(), 9).await, Err(denied.clone()));
+        inbox.clock.advance(DAY);
+        assert_eq!(stored(inbox.send("wa", "m2", text("Still there?")).await), session);
+        let is_absence =
+            |event: &Event| matches!(event.what, EventKind::Away { .. } | EventKind::Left { .. });
+        assert!(!inbox.events(session).await.iter().any(|event| is_absence(event)));
+        inbox.archive(session).await;
+        assert_eq!(router.page(customer(), session, Default::default(), 9).await, Err(denied.clone()));
+        assert_eq!(router.send(Request::Reopen { session, party: PartyId(1) }).await, Err(denied));
+    });
+}
+
+#[test]
+fn a_closed_conversation_takes_a_survey_answer_until_it_is_superseded() {
+    with_inbox(async |inbox| {
+        let rating = async |session| {
+            inbox.node.router.summary(auditor(), session).await.unwrap().data.remove("customer.rating")
+        };
+        let first = stored(inbox.send("menu", "m1", text("Hello")).await);
+        inbox.close(first).await;
+        assert_eq!(stored(inbox.send("menu", "m2", text("2")).await), first);
+        assert_eq!(rating(first).await.as_deref(), Some("Bad"));
+
+        let second = stored(inbox.send("menu", "m3", text("Hello again")).await);
+        inbox.close(second).await;
+        assert_eq!(inbox.send("menu", "m2", text("2")).await, Acknowledged::Duplicate(first));
+        let superseded = |event: &Event| (event.what == EventKind::Superseded).then_some(());
+        assert!(inbox.pick(second, superseded).await.is_empty(), "a duplicate must not end the survey");
+        let third = stored(inbox.send("menu", "m4", text("Where is my parcel?")).await);
+        assert!(first != second && second != third);
+        assert_eq!(inbox.pick(second, superseded).await.len(), 1);
+        assert_eq!(stored(inbox.send("menu", "m5", text("Good")).await), third);
+        assert_eq!(rating(second).await, None);
+    });
+}
+
+#[test]
+fn the_next_conversation_inherits_the_reply_window() {
+    with_inbox(async |inbox| {
+        let router = &inbox.node.router;
+        let first = stored(inbox.send("wa", "m1", text("Hello")).await);
+        let formatted = format!("+{KIM}");
+        assert_eq!(router.prepare_conversation("wa", &formatted).await, Ok(ThreadState::Open(first)));
+        inbox.archive(first).await;
+        let Ok(ThreadState::Next(next)) = router.prepare_conversation("wa", &formatted).await else {
+            panic!("no conversation is open")
+        };
+        let origin = next.birth.channel.unwrap();
+        assert_eq!((origin.position, next.birth.reopened.unwrap().reopens), (1, first));
+        assert!(origin.history.last_inbound.is_some());
+        assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), next.session);
+        assert_eq!(router.prepare_conversation("fax", KIM).await, Err(Refusal::NoChannel.into()));
+    });
+}

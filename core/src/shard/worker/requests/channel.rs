@@ -1,0 +1,202 @@
+//! The owner's part of receiving a channel event: recognizes a duplicate, and finds the message that the event
+//! refers to. Both are lookups of message ids (rule 9).
+
+use super::senders::channel_hash;
+use crate::session::Session;
+use crate::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, Correlation, Event, EventKind, Notice, Redirect,
+    Referenced, following_id,
+};
+use crate::session::input::{Act, ActRequest};
+use crate::session::refusal::Refusal;
+use crate::shard::api::messages::Reply;
+use crate::shard::api::{Receipt, RequestError};
+use crate::shard::history::channel_ids::ChannelIds;
+use crate::shard::worker::journal::{AfterPublish, Journals, OpenJournal};
+use crate::shard::worker::{Completion, Key, Worker};
+use crate::store::journal::ids::IdLookup;
+use crate::store::rows::ReadError;
+use crate::types::{JournalId, MessageId, Seq};
+
+/// Bytes that an echo must have to count as a fragment of our text.
+const ECHO_FRAGMENT_MIN: usize = 32;
+
+/// A channel event on its way through the owner.
+pub(in crate::shard::worker) struct Incoming {
+    pub(in crate::shard::worker) by: Actor,
+    pub(in crate::shard::worker) id: MessageId,
+    pub(in crate::shard::worker) event: Box<ChannelEvent>,
+    pub(in crate::shard::worker) reply: Reply,
+}
+
+/// The result of searching stored events for a channel event's ids.
+pub(in crate::shard::worker) struct ChannelSearch {
+    key: Key,
+    incoming: Incoming,
+    found: Result<ChannelIds, ReadError>,
+}
+
+impl Worker {
+    pub(super) fn on_channel_event(&mut self, journal: &mut OpenJournal, incoming: Incoming) {
+        let mut ids = ChannelIds::of(&incoming.id, &incoming.event);
+        let (mut ranges, mut recent) = (Vec::new(), Vec::new());
+        for (id, is_own) in ids.missing() {
+            let after = (incoming.event.search_all || !is_own).then_some(Seq(0));
+            match journal.ids.look_up(channel_hash(id), after) {
+                IdLookup::New => {}
+                IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
+                    Some(event) => recent.push(event),
+                    None => ranges.push((Seq(seq.0 - 1), seq)),
+                },
+                IdLookup::Before(after) => ranges.push((after, Seq(journal.ids.first().0 - 1))),
+            }
+        }
+        recent.into_iter().for_each(|event| ids.offer(event));
+        ranges.dedup();
+        if ranges.is_empty() || ids.own.is_some() {
+            return self.decide_channel_event(journal, incoming, &ids);
+        }
+        let (rows, id, chain, key) =
+            (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone(), journal.key());
+        journal.searching = true;
+        self.wait(async move {
+            let mut searched = Ok(());
+            for range in ranges {
+                searched = searched.and(ids.search_journal(&*rows, (&id, &chain), range).await);
+            }
+            Completion::ChannelSearch(Box::new(ChannelSearch {
+                key,
+                incoming,
+                found: searched.map(|()| ids),
+            }))
+        });
+    }
+
+    pub(in crate::shard::worker) fn on_channel_search(
+        &mut self,
+        journals: &mut Journals,
+        search: ChannelSearch,
+    ) {
+        // A journal is not unloaded during a search.
+        let Some(journal) = journals.get_open(&search.key) else { return };
+        journal.searching = false;
+        match search.found {
+            Ok(ids) => self.decide_channel_event(journal, search.incoming, &ids),
+            Err(_) => search.incoming.reply.give(Err(RequestError::Unknown)),
+        }
+        self.release_held(journal);
+        self.after_change(journal);
+    }
+
+    /// An archived conversation recognizes a duplicate, and otherwise says where the event belongs.
+    pub(in crate::shard::worker) fn serve_channel_event(
+        &mut self,
+        session: Session,
+        parts: u32,
+        incoming: Incoming,
+    ) {
+        let Incoming { id, mut event, reply, by: _ } = incoming;
+        let (rows, now) = (self.shared.rows.clone(), self.wall_clock());
+        self.wait(async move {
+            let mut ids = ChannelIds::of(&id, &event);
+            let searched = ids.search_record(&*rows, &JournalId::Session(session.id()), parts).await;
+            event.referenced = ids.referenced.as_deref().and_then(|found| referenced(&session, found));
+            let redirect =
+                || session.admit_channel_event(&event, false, now).err().unwrap_or(Refusal::Stopped);
+            let result = ids.own.as_deref().map(duplicate).ok_or_else(|| redirect().into());
+            reply.give(searched.map_err(|_| RequestError::Unknown).and(result));
+            Completion::Nothing
+        });
+    }
+
+    fn decide_channel_event(&mut self, journal: &mut OpenJournal, incoming: Incoming, ids: &ChannelIds) {
+        let Incoming { by, id, mut event, reply } = incoming;
+        let result = match ids.own.as_deref() {
+            Some(own) => Some(Ok(duplicate(own))),
+            None => resolve(journal, &mut event, ids.referenced.as_deref()).err().map(Err),
+        };
+        if let Some(result) = result {
+            return self.reply_when_published(journal, AfterPublish::Reply(reply, result));
+        }
+        self.decide_new(
+            journal,
+            ActRequest { by, id, after: None, act: Act::ReceiveChannelEvent(event) },
+            reply,
+        );
+    }
+}
+
+const fn duplicate(event: &Event) -> Receipt {
+    Receipt { seq: event.seq, at: event.at, repeated: true, party: None, masked: event.masked }
+}
+
+/// Fills in what the event refers to. A receipt or an echo can overtake the response to our own request, so
+/// one that matches nothing must wait while a request is in flight.
+fn resolve(
+    journal: &OpenJournal,
+    event: &mut ChannelEvent,
+    found: Option<&Event>,
+) -> Result<(), RequestError> {
+    let session = journal.session().ok_or(RequestError::Closing)?;
+    if !session.needs_channel_nick() {
+        // Or its masked values would be counted in every message.
+        event.nick = None;
+    }
+    event.referenced = found.and_then(|found| {
+        Some(Referenced { following: following(journal, found), ..referenced(session, found)? })
+    });
+    let must_wait = event.may_wait && journal.is_sending();
+    let is_unmatched = if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
+        receipt.correlation = receipt.correlation.or_else(|| found.and_then(sent_part));
+        receipt.correlation.is_none() && receipt.watermark.is_none()
+    } else if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
+        *correlation = echoed_part(journal, message).filter(|_| !must_wait);
+        true
+    } else {
+        false
+    };
+    if is_unmatched && must_wait {
+        return Err(Refusal::Redirect(Box::new(Redirect::Sending)).into());
+    }
+    Ok(())
+}
+
+/// The message that an event with a channel's id stores, or whose sending it records.
+fn referenced(session: &Session, found: &Event) -> Option<Referenced> {
+    if let Some(sent) = sent_part(found) {
+        return Some(Referenced { seq: sent.seq, following: 0, is_customers: false });
+    }
+    let is_customers = session.channel_party().is_some_and(|party| found.by == Actor::Party(party));
+    found.what.meta().map(|_| Referenced { seq: found.seq, following: 0, is_customers })
+}
+
+const fn sent_part(found: &Event) -> Option<Correlation> {
+    let EventKind::DeliveryRecorded(record) = &found.what else { return None };
+    Some(Correlation { seq: record.seq, part: record.part })
+}
+
+/// The number of further events of the same provider message, as far as their ids are in memory.
+fn following(journal: &OpenJournal, first: &Event) -> u32 {
+    let Some(id) = &first.id else { return 0 };
+    let is_part = |index: &u32| {
+        let hash = channel_hash(&following_id(id, *index as usize));
+        journal.ids.look_up(hash, None) == IdLookup::Perhaps(Seq(first.seq.0 + u64::from(*index)))
+    };
+    (1..).take_while(is_part).last().unwrap_or(0)
+}
+
+/// The unconfirmed request that an echo without a known id repeats. The channel may have received only a part
+/// of our text, or a menu after it.
+fn echoed_part(journal: &OpenJournal, echo: &ChannelMessage) -> Option<Correlation> {
+    let next = journal.session()?.next_send().filter(|next| next.is_unknown || journal.is_sending())?;
+    let (sent, echoed) = (Worker::event_at(journal, next.message)?, echo.text.trim());
+    let is_same = if let EventKind::Message { text, .. } = &sent.what {
+        let (ours, theirs) = (text.trim().lines().next(), echoed.lines().next());
+        ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_MIN && text.contains(echoed)
+    } else if let EventKind::Notice(Notice::Url(url)) = &sent.what {
+        echoed.contains(url.as_str())
+    } else {
+        !echo.files.is_empty()
+    };
+    is_same.then_some(Correlation { seq: next.position, part: next.part })
+}
