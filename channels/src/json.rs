@@ -71,3 +71,15 @@ fn replace_lone_surrogates(json: &str) -> String {
 pub(crate) fn media_type(value: &Value) -> Option<String> {
     value.string().and_then(|mime| Some(mime.split(';').next()?.trim().to_ascii_lowercase()))
 }
+
+/// Removes the fields whose value is `null`, at every depth.
+pub(crate) fn without_nulls(value: Value) -> Value {
+    match value {
+        Value::Array(items) => items.into_iter().map(without_nulls).collect(),
+        Value::Object(fields) => {
+            let present = fields.into_iter().filter(|(_, value)| !value.is_null());
+            present.map(|(name, value)| (name, without_nulls(value))).collect()
+        }
+        other => other,
+    }
+}

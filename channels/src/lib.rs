@@ -16,7 +16,6 @@ macro_rules! redacted_debug {
 
 pub mod apple;
 mod json;
-mod lenient;
 mod meta;
 mod model;
 pub mod open;

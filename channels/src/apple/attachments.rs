@@ -6,7 +6,7 @@ use http::Method;
 use serde_json::{Value, json};
 
 use super::{Gateway, accepted, interactive};
-use crate::lenient::Lenient as _;
+use crate::json::Lenient as _;
 use crate::signature::{from_hex, hex};
 use crate::{
     Download, ErrorClass, FileCipher, InboundEvent, InboundKind, InboundMessage, MediaRef, Outcome,

@@ -4,7 +4,7 @@ use percent_encoding::percent_decode_str;
 use serde_json::Value;
 
 use super::interactive;
-use crate::lenient::Lenient as _;
+use crate::json::{self, Lenient as _};
 use crate::render::readable;
 use crate::{
     Address, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile, RawRequest,
@@ -17,8 +17,7 @@ pub(super) const ATTACHMENT_MARK: char = '\u{FFFC}';
 const CAPABILITIES: [&str; 4] = ["QUICK", "LIST", "TIME", "FORM"];
 
 pub(super) fn event(request: &RawRequest, body_limit: usize) -> InboundEvent {
-    let body = request.decoded_body(body_limit).ok();
-    let body: Value = body.and_then(|body| serde_json::from_slice(&body).ok()).unwrap_or_default();
+    let body = request.decoded_body(body_limit).map(|body| json::parse(&body)).unwrap_or_default();
     let field = |name: &str, header: &str| {
         body[name].string().or_else(|| request.header(header).filter(|it| !it.is_empty()).map(str::to_owned))
     };

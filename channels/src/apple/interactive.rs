@@ -3,13 +3,14 @@
 use serde_json::{Value, json};
 
 use super::TITLE_MAX;
-use crate::lenient::Lenient as _;
+use crate::json::Lenient as _;
 use crate::render::text::truncate;
 use crate::render::{payload, readable};
 use crate::{Answer, Content, ContentKind, FieldInput, InboundKind, InboundMessage, Item, Time, Unit};
 
 /// The Messages extension that displays Apple's own interactive messages.
-pub(super) const BID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:com.apple.icloud.apps.messages.business.extension";
+pub(super) const BID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:\
+                              com.apple.icloud.apps.messages.business.extension";
 
 /// The longest identifier of a form page, which is the id of its field.
 const PAGE_ID_CHARS: usize = 19;
@@ -49,7 +50,12 @@ pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> 
         ContentKind::Cards | ContentKind::Media => return None,
     };
     // Apple documents `version`, and its own samples send `mspVersion`.
-    let data = json!({"version": "1.0", "mspVersion": "1.0", "requestIdentifier": payload::form(seq), name: feature});
+    let data = json!({
+        "version": "1.0",
+        "mspVersion": "1.0",
+        "requestIdentifier": payload::form(seq),
+        name: feature,
+    });
     let mut interactive = json!({"bid": BID, "data": data});
     if content.kind != ContentKind::QuickReplies {
         interactive["receivedMessage"] = json!({"title": title, "subtitle": content.button, "style": "icon"});
@@ -62,7 +68,15 @@ pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> 
 }
 
 fn sections(content: &Content) -> Value {
-    let row = |(order, item): (usize, &Item)| json!({"identifier": item.id, "order": order, "title": item.title, "subtitle": item.text, "style": "default"});
+    let row = |(order, item): (usize, &Item)| {
+        json!({
+            "identifier": item.id,
+            "order": order,
+            "title": item.title,
+            "subtitle": item.text,
+            "style": "default",
+        })
+    };
     let section = |(order, items): (usize, &[Item])| {
         json!({
             "order": order,
@@ -102,7 +116,11 @@ fn form(text: &str, content: &Content) -> Option<Value> {
 fn page(field: &Item, next: Option<&Item>) -> Value {
     let next = next.map(|next| &next.id);
     let input = |keyboard: &str| {
-        let options = json!({"required": field.required, "keyboardType": keyboard, "maximumCharacterCount": INPUT_CHARS});
+        let options = json!({
+            "required": field.required,
+            "keyboardType": keyboard,
+            "maximumCharacterCount": INPUT_CHARS,
+        });
         json!({"type": "input", "options": options})
     };
     let mut page = match field.input.unwrap_or(FieldInput::Text) {
@@ -112,10 +130,20 @@ fn page(field: &Item, next: Option<&Item>) -> Value {
         FieldInput::Number => input("decimalPad"),
         // The latest date defaults to today.
         FieldInput::Date => {
-            json!({"type": "datePicker", "options": {"dateFormat": "yyyy-MM-dd", "maximumDate": "2100-01-01"}})
+            json!({
+                "type": "datePicker",
+                "options": {"dateFormat": "yyyy-MM-dd", "maximumDate": "2100-01-01"},
+            })
         }
         FieldInput::Choice => {
-            let option = |(index, choice): (usize, &String)| json!({"identifier": index.to_string(), "title": choice, "value": choice, "nextPageIdentifier": next});
+            let option = |(index, choice): (usize, &String)| {
+                json!({
+                    "identifier": index.to_string(),
+                    "title": choice,
+                    "value": choice,
+                    "nextPageIdentifier": next,
+                })
+            };
             let items: Value = field.choices.iter().enumerate().map(option).collect();
             json!({"type": "select", "multipleSelection": false, "items": items})
         }
@@ -165,8 +193,10 @@ fn choice_reply(data: &Value) -> InboundMessage {
 fn form_reply(data: &Value) -> InboundMessage {
     let (mut lines, mut values) = (Vec::new(), Vec::new());
     for page in data["dynamic"]["selections"].list() {
-        let entries =
-            page["items"].list().iter().filter_map(|it| it["value"].id().or_else(|| it["title"].id()));
+        let entries = page["items"]
+            .list()
+            .iter()
+            .filter_map(|it| it["value"].string().or_else(|| it["title"].string()));
         let value = entries.collect::<Vec<_>>().join(", ");
         let id = page["pageIdentifier"].text();
         if !value.is_empty() {

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::attachments::{self, UPLOAD_STEPS, Upload};
 use super::inbound::ATTACHMENT_MARK;
 use super::{Gateway, accepted, interactive};
-use crate::lenient::without_nulls;
+use crate::json::without_nulls;
 use crate::render::readable;
 use crate::signature::{hex, hmac_sha256};
 use crate::{Address, Context, Delivery, ErrorClass, PartBody, Reason, Request, Response, Step};

@@ -7,7 +7,13 @@ use crate::{Content, ContentKind, FieldInput, Item, Part, PartBody, Time};
 
 /// The fields `type`, `text` and `content`. Absent values are `null`.
 pub(super) fn message(part: &Part) -> Value {
-    let attachment = |text: &str, attachment: Value| json!({"type": "Text", "text": text, "content": [{"contentType": "Attachment", "attachment": attachment}]});
+    let attachment = |text: &str, attachment: Value| {
+        json!({
+            "type": "Text",
+            "text": text,
+            "content": [{"contentType": "Attachment", "attachment": attachment}],
+        })
+    };
     match &part.body {
         PartBody::Text(text) | PartBody::Template { text, .. } => json!({"type": "Text", "text": text}),
         PartBody::File { file, caption } => {
@@ -65,7 +71,14 @@ fn quick_reply(item: &Item) -> Value {
 }
 
 fn list(content: &Content) -> Value {
-    let row = |item: &Item| json!({"payload": item.id, "title": item.title, "subtitle": item.text, "imageUrl": item.image});
+    let row = |item: &Item| {
+        json!({
+            "payload": item.id,
+            "title": item.title,
+            "subtitle": item.text,
+            "imageUrl": item.image,
+        })
+    };
     let section = |items: &[Item]| {
         json!({
             "title": items.first().map(|item| &item.section),
@@ -107,5 +120,11 @@ fn field(item: &Item) -> Value {
         FieldInput::Date => "Date",
         FieldInput::Choice => "Choice",
     };
-    json!({"id": item.id, "title": item.title, "input": input, "required": item.required, "choices": item.choices})
+    json!({
+        "id": item.id,
+        "title": item.title,
+        "input": input,
+        "required": item.required,
+        "choices": item.choices,
+    })
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::lenient::Lenient as _;
+use crate::json::Lenient as _;
 use crate::render::{payload, readable};
 use crate::{
     Address, Answer, BodyError, Echo, ErrorClass, Ignored, InboundEvent, InboundKind, InboundMessage,
@@ -66,7 +66,7 @@ fn is_outbound(object: &Value) -> bool {
 }
 
 fn id(value: &Value, field: &'static str) -> Parsed<String> {
-    value.id().filter(|id| id.len() <= ID_MAX).ok_or(InvalidBody::Id(field))
+    value.string().filter(|id| id.len() <= ID_MAX).ok_or(InvalidBody::Id(field))
 }
 
 fn message_id(object: &Value) -> Parsed<String> {
@@ -103,7 +103,7 @@ fn message(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
     let Draft { mut message, choices, lines, others } = draft;
     let text = object["text"].string().unwrap_or_else(|| choices.join(", "));
     message.text = if lines.is_empty() { text } else { readable::lines([text, readable::lines(lines)]) };
-    message.reply_to = object["replyTo"].id();
+    message.reply_to = object["replyTo"].string();
     let is_empty = message.text.trim().is_empty() && message.files.is_empty();
     if is_empty && others.is_empty() {
         return Err(InvalidBody::Empty);
@@ -165,7 +165,7 @@ impl Draft {
         let mut values = Vec::new();
         for field in form["fields"].list() {
             let id = id(&field["id"], "formResponse.fields.id")?;
-            let Some(value) = field["value"].id() else { continue };
+            let Some(value) = field["value"].string() else { continue };
             self.lines.push(format!("{}: {value}", field["title"].as_str().unwrap_or(&id)));
             values.push((id, value));
         }

@@ -8,7 +8,7 @@ mod signing;
 use http::StatusCode;
 use serde_json::{Value, json};
 
-use crate::lenient::{Lenient as _, without_nulls};
+use crate::json::{Lenient as _, without_nulls};
 use crate::signature::hex;
 use crate::{
     Address, Body, Capabilities, CardLimits, CardShape, ChannelAdapter, CheckReport, ChoiceLimits, Context,
@@ -117,9 +117,9 @@ impl ChannelAdapter for Open {
         match (job, responses.first()) {
             (Job::Forward(forward), _) => forward.step(responses, |forward| self.forwarded(cx, forward)),
             (Job::Send(delivery), None) => Step::Request(self.message(cx, delivery)),
-            (Job::Send(delivery), Some(response)) if is_accepted(response) => {
-                Step::sent(response.json()["messageId"].id().or_else(|| Some(delivery.correlation.clone())))
-            }
+            (Job::Send(delivery), Some(response)) if is_accepted(response) => Step::sent(
+                response.json()["messageId"].string().or_else(|| Some(delivery.correlation.clone())),
+            ),
             (Job::Download(media), None) => {
                 Step::Download(Download::new(Request::get(&media.locator), media))
             }
@@ -146,7 +146,7 @@ impl Open {
     /// The objects of a verified body.
     fn objects(&self, request: &RawRequest) -> Result<Vec<Value>, inbound::InvalidBody> {
         let body = request.decoded_body(self.provider().body_limit)?;
-        Ok(match serde_json::from_slice(&body).map_err(|_| inbound::InvalidBody::Syntax)? {
+        Ok(match crate::json::parse(&body) {
             Value::Array(objects) => objects,
             object => vec![object],
         })

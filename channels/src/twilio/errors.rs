@@ -6,7 +6,7 @@ use crate::ErrorClass::{
     AuthExpired, ConfigError, ContentRejected, OptedOut, RateLimited, RecipientUnreachable, Transient,
     Unexpected, WindowClosed,
 };
-use crate::lenient::Lenient as _;
+use crate::json::Lenient as _;
 use crate::{Reason, Response};
 
 /// The reason for an error response of the API.

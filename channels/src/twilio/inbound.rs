@@ -66,7 +66,7 @@ fn message(sid: &str, fields: &Fields<'_>) -> Option<Vec<InboundEvent>> {
         reply_to: fields.get("OriginalRepliedMessageSid").map(str::to_owned),
         answer: None,
     };
-    // The server recognizes the standard keywords. Twilio's Advanced Opt-Out reports those of other languages.
+    // The server recognizes the standard keywords. Twilio's Advanced Opt-Out reports custom ones.
     let consent = match (fields.text("OptOutType"), sms::keyword(&message.text)) {
         ("STOP", None | Some(Keyword::Start)) => Some(InboundKind::OptOut),
         ("START", None | Some(Keyword::Stop)) => Some(InboundKind::OptIn),

@@ -10,7 +10,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-use crate::lenient::Lenient as _;
+use crate::json::Lenient as _;
 use crate::{
     Capabilities, ChannelAdapter, CheckReport, Context, ConversationInfo, Delivery, Download, FileRule,
     Finding, Forward, InboundBatch, InvalidSignature, Job, MediaRef, Outcome, PartBody, Provider, RawRequest,
@@ -69,8 +69,8 @@ impl ChannelAdapter for Twilio {
     }
 
     fn setup(&self, cx: &Context) -> Setup {
-        let instructions = "In the Twilio Console, enter the whole URL as the number's webhook for \"A message \
-                            comes in\" (HTTP POST), or under Integration of its Messaging Service.";
+        let instructions = "In the Twilio Console, enter the whole URL as the number's webhook for \
+                            \"A message comes in\", or under Integration of its Messaging Service.";
         Setup { webhook_url: webhook_url(cx), instructions: instructions.to_owned(), ..Setup::default() }
     }
 

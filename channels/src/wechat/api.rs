@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::WeChat;
 use super::errors::result;
-use crate::lenient::{Lenient as _, without_nulls};
+use crate::json::{Lenient as _, without_nulls};
 use crate::render::readable;
 use crate::{
     Address, CheckReport, Content, ContentKind, Context, Delivery, Download, ErrorClass, Finding, Item,

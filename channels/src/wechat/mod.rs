@@ -1,4 +1,4 @@
-//! A WeChat service account in secure mode. Replies use the customer service API, never the webhook's response.
+//! A WeChat service account in secure mode. Replies use the customer service API.
 
 mod api;
 mod envelope;

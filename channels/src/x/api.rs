@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::{X, oauth};
-use crate::lenient::Lenient as _;
+use crate::json::Lenient as _;
 use crate::render::readable;
 use crate::signature::{hex, hmac_sha256};
 use crate::{
@@ -17,7 +17,8 @@ use crate::{
 const PRIVATE_MEDIA: [&str; 2] = ["https://ton.twitter.com", "https://ton.x.com"];
 /// The header prefixes of the limits for 15 minutes and for a day.
 const RATE_LIMITS: [&str; 3] = ["x-rate-limit", "x-user-limit-24hour", "x-app-limit-24hour"];
-const PERMISSION_FIX: &str = "Give the app the permission \"Read and write and Direct message\", then generate the access token again.";
+const PERMISSION_FIX: &str =
+    "Give the app the permission \"Read and write and Direct message\", then generate a new access token.";
 
 /// One step of a job.
 pub(super) struct Client<'a> {
@@ -112,7 +113,7 @@ impl Client<'_> {
 
     /// An id in the `data` of a successful response.
     fn field(&self, response: &Response, name: &str) -> Result<String, Reason> {
-        let id = response.json()["data"][name].id();
+        let id = response.json()["data"][name].string();
         id.filter(|_| response.status.is_success()).ok_or_else(|| self.reason(response))
     }
 

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::lenient::Lenient as _;
+use crate::json::{self, Lenient as _};
 use crate::render::{payload, readable};
 use crate::{
     Address, Echo, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile, Receipt,
@@ -22,7 +22,7 @@ struct Activity<'a> {
 
 /// The events of a verified body. `user_id` is the account if the body names none.
 pub(super) fn events(body: &[u8], user_id: &str) -> Vec<InboundEvent> {
-    let Ok(body @ Value::Object(_)) = serde_json::from_slice::<Value>(body) else {
+    let body @ Value::Object(_) = json::parse(body) else {
         return vec![InboundEvent::ignored("", Ignored::Malformed)];
     };
     let activity = Activity::new(&body, user_id);
@@ -43,7 +43,7 @@ pub(super) fn events(body: &[u8], user_id: &str) -> Vec<InboundEvent> {
 
 /// The body without the events and profiles of these customers; `None` if it has none of them.
 pub(super) fn without(body: &[u8], user_id: &str, customers: &[Address]) -> Option<String> {
-    let original: Value = serde_json::from_slice(body).ok()?;
+    let original = json::parse(body);
     let activity = Activity::new(&original, user_id);
     let is_listed = |id: &str| customers.iter().any(|customer| customer.value == id);
     let mut body = original.clone();
@@ -61,7 +61,7 @@ pub(super) fn without(body: &[u8], user_id: &str, customers: &[Address]) -> Opti
 
 impl<'a> Activity<'a> {
     fn new(body: &'a Value, user_id: &str) -> Self {
-        let account = body["for_user_id"].id().or_else(|| body["data"]["filter"]["user_id"].id());
+        let account = body["for_user_id"].string().or_else(|| body["data"]["filter"]["user_id"].string());
         let payload = body.pointer(PAYLOAD).unwrap_or(body);
         Self { account: account.unwrap_or_else(|| user_id.to_owned()), payload }
     }
@@ -73,9 +73,9 @@ impl<'a> Activity<'a> {
     /// The other party of an entry, and whether that party sent it.
     fn customer(&self, entry: &Value) -> Option<(String, bool)> {
         let entry = entry.get("message_create").unwrap_or(entry);
-        let sender = entry["sender_id"].id()?;
+        let sender = entry["sender_id"].string()?;
         if sender == self.account {
-            Some((entry["target"]["recipient_id"].id()?, false))
+            Some((entry["target"]["recipient_id"].string()?, false))
         } else {
             Some((sender, true))
         }
@@ -114,7 +114,7 @@ impl<'a> Activity<'a> {
             }
             (false, _) => return Some(self.ignored(Ignored::Notice)),
         };
-        Some(self.event(customer, entry["id"].id()?, entry["created_timestamp"].number().map(Time), kind))
+        Some(self.event(customer, entry["id"].string()?, entry["created_timestamp"].number().map(Time), kind))
     }
 
     /// A typing or read event, which has no id. Those of the account itself are ignored.
@@ -131,12 +131,12 @@ impl<'a> Activity<'a> {
         if chat["conversation_id"].text().starts_with('g') {
             return Some(self.ignored(Ignored::Group));
         }
-        let sender = chat["sender_id"].id()?;
+        let sender = chat["sender_id"].string()?;
         if sender == self.account {
             return Some(self.ignored(Ignored::Notice));
         }
         let kind = InboundKind::Unsupported { kind: "encrypted".to_owned() };
-        let id = chat["id"].id().or_else(|| event_id.id())?;
+        let id = chat["id"].string().or_else(|| event_id.string())?;
         Some(self.event(sender, id, chat["created_at_msec"].number().map(Time), kind))
     }
 }

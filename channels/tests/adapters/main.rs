@@ -3,6 +3,7 @@
 mod fallbacks;
 mod meta;
 mod properties;
+mod providers;
 mod push;
 mod samples;
 mod telegram;
