@@ -10,6 +10,7 @@ import capacity
 import collaboration
 import contacts
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
+from moderation import blocking_and_retraction
 from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
 from routing import routing
@@ -196,6 +197,7 @@ class Documents(unittest.TestCase):
             tour.ending()
         routing(all_documents)
         tags_and_deadlines(all_documents)
+        blocking_and_retraction(all_documents)
         with node(all_documents, collaboration.CONFIGURATION) as listeners:
             collaboration.tour(listeners)
         with node(all_documents, contacts.CONFIGURATION) as listeners:

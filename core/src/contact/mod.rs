@@ -13,6 +13,7 @@
 //! | `request`, `validate` | What the directory is asked, with its results and errors; the checks of input |
 
 mod address;
+mod block;
 pub mod edit;
 mod identifier;
 pub mod limits;
@@ -28,6 +29,7 @@ mod validate;
 mod view;
 
 pub use address::ChannelAddress;
+pub use block::ContactBlock;
 pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
 pub use policy::{Policy, search_identifiers};
 pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};

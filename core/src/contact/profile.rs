@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::{Conversation, Identifier, limits, names};
+use super::{ContactBlock, Conversation, Identifier, limits, names};
 use crate::codec::{Redacted, Row, newtypes, not_redacted};
 use crate::types::{ContactId, Time};
 
@@ -12,7 +12,7 @@ use crate::types::{ContactId, Time};
 pub struct EntryId(pub u128);
 
 newtypes!(EntryId);
-not_redacted!(EntryId, Applied, Year);
+not_redacted!(ContactBlock, EntryId, Applied, Year);
 
 impl EntryId {
     /// Parses 32 hexadecimal digits, the form that clients see.
@@ -122,6 +122,8 @@ pub struct Profile {
     /// The latest requests that changed it, oldest first.
     #[store(13)]
     pub requests: Vec<Applied>,
+    #[store(14)]
+    pub blocks: Vec<ContactBlock>,
 }
 
 impl Profile {
@@ -142,6 +144,7 @@ impl Profile {
             members: Vec::new(),
             merged_into: None,
             requests: Vec::new(),
+            blocks: Vec::new(),
         }
     }
 

@@ -68,6 +68,9 @@ pub struct Identification {
     /// The stamp of the link row, which grows whenever the row is written; 0 without a link.
     #[peer(5)]
     pub stamp: u64,
+    /// Whether a block applies to the conversation.
+    #[peer(6)]
+    pub blocked: bool,
 }
 
 /// Changes to a contact's profile. Removals are applied first.
@@ -147,6 +150,9 @@ pub enum Change {
     /// Adds an item to the contact that `identifiers` find or create.
     #[peer(8)]
     AddItem { #[peer(2)] identifiers: Vec<Identifier>, #[peer(12)] item: NewItem },
+    /// Blocks the conversation's contact in its unit, or without `until` lifts the block.
+    #[peer(9)]
+    Block { #[peer(11)] conversation: Conversation, #[peer(13)] until: Option<Time> },
 }
 
 /// A change with its idempotency id.

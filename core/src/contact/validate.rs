@@ -30,7 +30,7 @@ impl Change {
                 check_identifiers(identifiers)?;
                 check_item(item, now)
             }
-            Self::Relink { .. } | Self::DeleteNote { .. } | Self::Split { .. } => Ok(()),
+            Self::Relink { .. } | Self::DeleteNote { .. } | Self::Split { .. } | Self::Block { .. } => Ok(()),
         }
     }
 }

@@ -2,6 +2,7 @@
 //! alone, so live delivery, resume, history and export cannot differ. Never looks at an event's content.
 
 use crate::session::event::{Actor, Event, EventKind, LeaveReason};
+use crate::session::state::messaging::moderation::Retraction;
 use crate::session::{Ephemeral, Phase, Refusal, Session};
 use crate::types::{AgentId, Audience, PartyId, Role, Seq};
 
@@ -23,6 +24,8 @@ pub struct Reader {
     parties: Vec<PartyId>,
     level: Level,
     until: Option<Seq>,
+    /// The retractions whose messages a customer no longer gets.
+    withheld: Vec<Retraction>,
 }
 
 impl Reader {
@@ -30,13 +33,28 @@ impl Reader {
     #[must_use]
     pub const fn of_webhook(for_staff: bool) -> Self {
         let level = if for_staff { Level::Staff } else { Level::Customer };
-        Self { who: Actor::Integration(String::new()), parties: Vec::new(), level, until: None }
+        Self {
+            who: Actor::Integration(String::new()),
+            parties: Vec::new(),
+            level,
+            until: None,
+            withheld: Vec::new(),
+        }
+    }
+
+    /// Ignores retractions after event `published`. They may yet be lost, and a reader that had skipped their
+    /// messages would never get them.
+    #[must_use]
+    pub fn as_of(mut self, published: Seq) -> Self {
+        self.withheld.retain(|retraction| retraction.by <= published);
+        self
     }
 
     /// Whether the event is for this reader's eyes.
     #[must_use]
     pub fn may_see(&self, event: &Event) -> bool {
-        if self.until.is_some_and(|until| event.seq > until) {
+        let is_withheld = self.withheld.iter().any(|retraction| retraction.message == event.seq);
+        if is_withheld || self.until.is_some_and(|until| event.seq > until) {
             return false;
         }
         match event.audience {
@@ -128,7 +146,19 @@ impl Session {
             }
             Actor::Party(_) | Actor::Staff(_) | Actor::Integration(_) | Actor::System => None,
         };
-        Ok(Reader { who: who.clone(), parties, level, until: until.and_then(|gone| gone.until) })
+        let until = until.and_then(|gone| gone.until);
+        Ok(Reader { who: who.clone(), parties, level, until, withheld: self.withheld_from(level) })
+    }
+
+    /// The reader of an event webhook, which gets no retracted message in the customer's view.
+    #[must_use]
+    pub fn webhook_reader(&self, for_staff: bool) -> Reader {
+        let reader = Reader::of_webhook(for_staff);
+        Reader { withheld: self.withheld_from(reader.level), ..reader }
+    }
+
+    fn withheld_from(&self, level: Level) -> Vec<Retraction> {
+        if level == Level::Customer { self.messaging.moderation.retractions.clone() } else { Vec::new() }
     }
 
     /// Whether a party is, or was, one of those who serve.
@@ -156,7 +186,7 @@ impl Session {
     }
 
     /// The stays of an agent, present and past.
-    fn stays_of(&self, agent: &AgentId) -> Vec<(PartyId, Role)> {
+    pub(super) fn stays_of(&self, agent: &AgentId) -> Vec<(PartyId, Role)> {
         let here = self.present.iter().map(|here| (&here.party.agent, here.party.id, here.party.role));
         let gone = self.past.iter().map(|gone| (&gone.agent, gone.id, gone.role));
         here.chain(gone)

@@ -1,6 +1,7 @@
 //! Transcripts: a session's events as one reader may see them, streamed page by page, so that 100,000 events never are in
 //! memory at once. JSON or the XML of classic chat servers. Never decides what the reader may see.
 
+mod amendments;
 pub mod csv;
 pub mod xml;
 
@@ -14,6 +15,7 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream;
 
+use self::amendments::Amendments;
 use super::ApiState;
 use super::api::stream::Reader;
 use super::http::Params;
@@ -22,7 +24,7 @@ use crate::json::enums::SessionState;
 use crate::json::errors::Problem;
 use crate::json::event::EventJson;
 use crate::limits::PAGE_EVENTS;
-use crate::session::event::Event;
+use crate::session::event::{Event, EventKind};
 use crate::shard::api::EventPage;
 use crate::types::{Seq, SessionId};
 
@@ -51,8 +53,26 @@ pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Re
         Format::Xml => "application/xml; charset=utf-8",
     };
     let writer = Writer::new(format, reader.session, reader.staff, &first);
-    let pages = Pages { shared, reader, writer, next: Step::Page(first) };
+    let amendments = amendments(&shared, &reader, &first).await?;
+    let pages = Pages { shared, reader, writer, amendments, next: Step::Page(first) };
     Ok(([(header::CONTENT_TYPE, kind)], Body::from_stream(stream::try_unfold(pages, step))).into_response())
+}
+
+/// Reads a channel's conversation once for its edits and unsends. Web chats have none.
+async fn amendments(shared: &ApiState, reader: &Reader, first: &EventPage) -> Result<Amendments, Problem> {
+    let mut amendments = Amendments::default();
+    let created = first.events.first().map(|event| &event.what);
+    if !matches!(created, Some(EventKind::Created(init)) if init.channel.is_some()) {
+        return Ok(amendments);
+    }
+    first.events.iter().for_each(|event| amendments.collect(event));
+    let mut next = first.more.then_some(first.next);
+    while let Some(from) = next {
+        let page = shared.router.page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await?;
+        page.events.iter().for_each(|event| amendments.collect(event));
+        next = page.more.then_some(page.next);
+    }
+    Ok(amendments)
 }
 
 enum Step {
@@ -65,6 +85,7 @@ struct Pages {
     shared: Arc<ApiState>,
     reader: Reader,
     writer: Writer,
+    amendments: Amendments,
     next: Step,
 }
 
@@ -78,8 +99,8 @@ async fn step(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
         }
     };
     let mut out = Vec::with_capacity(page.events.len() * 256 + 256);
-    for event in &page.events {
-        pages.writer.event(&mut out, event);
+    for event in page.events.iter().filter_map(|event| pages.amendments.apply(event)) {
+        pages.writer.event(&mut out, &event);
     }
     if page.more {
         pages.next = Step::Fetch(page.next);

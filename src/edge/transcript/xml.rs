@@ -58,6 +58,11 @@ impl Xml {
 
     fn element(&mut self, xml: &mut Out<'_>, event: &Event, staff: bool) -> io::Result<()> {
         let common = Common::new(event, self.started);
+        if let EventKind::MessageDeleted(deleted) = &event.what {
+            let name = if deleted.retracted { "message-retracted" } else { "message-unsent" };
+            let data = [("message-event".into(), deleted.seq.to_string())].into();
+            return common.notice(xml, "SYS_COMMAND", name, &data);
+        }
         match &event.what {
             EventKind::Created(init) => {
                 self.data = visible(init, staff);

@@ -1,4 +1,5 @@
 //! Messaging channels, event webhooks and push, against the provider simulator and local receivers.
 
 mod channels;
+mod moderation;
 mod support;

@@ -111,10 +111,11 @@ impl Harness {
         until("the phone's conversation", || async { self.sessions(phone).await.into_iter().next() }).await
     }
 
-    /// All events, as staff see them.
+    /// The event feed, as staff see it. A transcript would apply edits and unsends.
     pub async fn events(&self, session: &str) -> Vec<Value> {
-        let transcript = self.staff("GET", &format!("/v1/sessions/{session}/transcript")).send().await.good();
-        transcript["events"].as_array().expect("events").clone()
+        let page = self.staff("GET", &format!("/v1/sessions/{session}/events")).send().await.good();
+        assert_eq!(page["more"], false);
+        page["events"].as_array().expect("events").clone()
     }
 
     /// Waits for the first event that matches.

@@ -50,7 +50,10 @@ impl Session {
     pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
-            Phase::Online => self.keep_alive(rules).or_else(|| self.consult_move().map(Next::Consult)),
+            Phase::Online => self
+                .turn_away_blocked()
+                .or_else(|| self.keep_alive(rules))
+                .or_else(|| self.consult_move().map(Next::Consult)),
             Phase::Offline => self.consult_move().map(Next::Consult).or_else(|| self.wind_up(rules)),
         };
         rule.or_else(|| self.watched(rules))

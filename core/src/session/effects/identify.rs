@@ -40,7 +40,7 @@ impl Identified {
     /// The directory's result for a request that reflected the events up to `covers`.
     #[must_use]
     pub fn new(result: Identification, covers: Seq) -> Self {
-        let Identification { contact, verified, previous, tags, stamp } = result;
-        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked: false }
+        let Identification { contact, verified, previous, tags, stamp, blocked } = result;
+        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked }
     }
 }

@@ -36,6 +36,7 @@ impl Directory {
                 self.relink(conversation, (*contact, identifiers), applied).await
             }
             Change::AddItem { identifiers, item } => self.add_item(identifiers, item, applied).await,
+            Change::Block { conversation, until } => self.block(conversation, *until, &request.author).await,
         }
     }
 

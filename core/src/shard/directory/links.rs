@@ -28,6 +28,7 @@ impl Directory {
                 previous: None,
                 tags: Vec::new(),
                 stamp: 0,
+                blocked: false,
             });
         };
         if let Some(tags) = request.tags.as_ref().filter(|_| link.verified) {
@@ -226,6 +227,7 @@ impl Directory {
             previous,
             tags: contact.tags(),
             stamp: link.stamp,
+            blocked: contact.block(&conversation.unit, link.verified, self.services.runtime.now()).is_some(),
         })
     }
 

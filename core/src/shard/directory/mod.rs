@@ -12,6 +12,7 @@
 //! | `backfill` | Links the records that were created below level 3 |
 
 mod backfill;
+mod blocks;
 mod changes;
 mod links;
 mod locks;

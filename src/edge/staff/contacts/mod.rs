@@ -2,6 +2,7 @@
 //! the contact directory stores every change.
 
 pub mod access;
+mod block;
 mod bodies;
 pub mod errors;
 mod history;
@@ -20,4 +21,5 @@ pub(super) fn routes() -> Routes {
         .merge(notes::routes())
         .merge(merge::routes())
         .merge(sessions::routes())
+        .merge(block::routes())
 }

@@ -1,8 +1,38 @@
-//! Applies events to the state of retractions and blocks.
+//! Tracks the messages that can be retracted, and those that were.
 
 use crate::session::Session;
-use crate::session::event::Event;
+use crate::session::event::{Actor, Event, EventKind};
+use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, Retraction, StaffMessage};
+use crate::types::Role;
 
 impl Session {
-    pub(super) fn apply_moderation(&mut self, _event: &Event) {}
+    pub(super) fn apply_moderation(&mut self, event: &Event) {
+        if let (EventKind::Message { .. }, Actor::Party(author)) = (&event.what, &event.by) {
+            if self
+                .find(*author)
+                .is_some_and(|here| matches!(here.party.role, Role::Agent | Role::Supervisor))
+            {
+                let messages = &mut self.messaging.moderation.retractable;
+                if messages.len() >= RETRACTABLE_MAX {
+                    messages.remove(0);
+                }
+                messages.push(StaffMessage {
+                    seq: event.seq,
+                    author: *author,
+                    at: event.at,
+                    audience: event.audience,
+                });
+            }
+        } else if let EventKind::MessageDeleted(deleted) = &event.what {
+            if deleted.retracted {
+                self.messaging
+                    .moderation
+                    .retractions
+                    .push(Retraction { message: deleted.seq, by: event.seq });
+                self.question.take_if(|question| question.seq == deleted.seq);
+            }
+        } else if let EventKind::Closed { .. } = &event.what {
+            self.messaging.moderation.retractable = Vec::new();
+        }
+    }
 }

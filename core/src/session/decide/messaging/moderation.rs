@@ -1,15 +1,69 @@
-//! Retracts messages, and turns away blocked customers.
+//! Retracts messages, and turns away blocked web visitors.
 
-use crate::session::Refusal;
+use crate::center::ServiceText;
+use crate::flow::Command;
+use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::types::Seq;
+use crate::session::event::{EventKind, MessageDeleted};
+use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX, StaffMessage};
+use crate::session::{Refusal, Session};
+use crate::types::{Audience, Seq};
 
 impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn retract(
         &mut self,
-        _caller: &Caller<'_>,
-        _seq: Seq,
+        caller: &Caller<'_>,
+        seq: Seq,
     ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+        let message = self.state.own_message(caller, seq)?;
+        let retractions = &self.state.messaging.moderation.retractions;
+        if retractions.iter().any(|retraction| retraction.message == seq) {
+            return Ok(());
+        }
+        if self.state.channel().is_some() && self.state.reaches_customer(message.audience) {
+            return Err(Refusal::AlreadySent);
+        }
+        let within = self.rules.service.retract_within;
+        if within == 0 {
+            return Err(Refusal::NotAllowed);
+        }
+        if self.now > message.at.plus(within) || retractions.len() >= RETRACTIONS_MAX {
+            return Err(Refusal::RetractExpired);
+        }
+        let deleted = MessageDeleted { seq, retracted: true };
+        self.push(caller.by.clone(), message.audience, EventKind::MessageDeleted(deleted));
+        Ok(())
+    }
+}
+
+impl Session {
+    /// Message `seq`, if the caller wrote it, in this stay or an earlier one.
+    fn own_message(&self, caller: &Caller<'_>, seq: Seq) -> Result<StaffMessage, Refusal> {
+        let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
+        caller.here.ok_or(Refusal::NotInSession)?;
+        let messages = &self.messaging.moderation.retractable;
+        let is_own =
+            |message: &&StaffMessage| self.stays_of(agent).iter().any(|(id, _)| *id == message.author);
+        match messages.iter().find(|message| message.seq == seq).filter(is_own) {
+            Some(message) => Ok(*message),
+            None if messages.len() >= RETRACTABLE_MAX && seq < messages[0].seq => {
+                Err(Refusal::RetractExpired)
+            }
+            None => Err(Refusal::NotAllowed),
+        }
+    }
+
+    fn reaches_customer(&self, audience: Audience) -> bool {
+        match audience {
+            Audience::All => true,
+            Audience::Only(party) => !self.is_of_staff(party),
+            Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
+        }
+    }
+
+    /// Ends the open chat of a blocked visitor. A channel's blocks apply before its messages are stored.
+    pub(in crate::session::decide) fn turn_away_blocked<'a>(&self) -> Option<Next<'a>> {
+        let is_blocked = self.contact.link.as_ref().is_some_and(|link| link.blocked);
+        (is_blocked && self.channel().is_none()).then_some(Next::Flow(Command::LetGo(ServiceText::Blocked)))
     }
 }

@@ -1,1 +1,93 @@
 //! Tests of retractions and blocks.
+
+use crate::session::event::{Actor, Identified};
+use crate::session::input::Act;
+use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX};
+use crate::session::tests::{Play, Start};
+use crate::session::{Phase, Refusal};
+use crate::types::Seq;
+
+fn served() -> Play {
+    let mut play = Play::at(Start::Served);
+    play.center.level = 3;
+    play.service.retract_within = 60_000;
+    play
+}
+
+fn say(play: &mut Play, line: &str) -> Seq {
+    let seq = play.session.seq().next();
+    play.script(line);
+    seq
+}
+
+fn retract(play: &mut Play, who: &str, seq: Seq) {
+    play.ask(play.by(who), Act::Retract { seq });
+}
+
+#[track_caller]
+fn expect_rejection(play: &mut Play, who: &str, seq: Seq, refusal: &Refusal) {
+    play.said.clear();
+    retract(play, who, seq);
+    assert!(play.said.contains(&refusal.to_string()), "{}", play.said);
+}
+
+#[test]
+fn a_retracted_message_is_withheld_from_the_customer_but_not_from_staff() {
+    let mut play = served();
+    let seq = say(&mut play, "0:03 eve says secret");
+    retract(&mut play, "eve", seq);
+    let retraction = play.session.seq();
+    retract(&mut play, "eve", seq);
+    assert_eq!(play.session.seq(), retraction, "a second retraction changes nothing");
+    play.take_over();
+    assert!(play.view("eve").contains("secret"));
+    let view = play.view("customer");
+    assert!(view.contains(&format!("retracted {seq}")) && !view.contains("secret"), "{view}");
+
+    let message = play.events.iter().find(|event| event.seq == seq).unwrap();
+    let reader = || play.session.reader(&play.by("customer"), false).unwrap();
+    assert!(reader().as_of(seq).may_see(message) && !reader().as_of(retraction).may_see(message));
+}
+
+#[test]
+fn only_the_author_retracts_and_only_in_time() {
+    let mut play = served();
+    let (own, theirs) = (say(&mut play, "0:03 eve says one"), say(&mut play, "0:03 customer says two"));
+    play.script("0:04 sam joins all");
+    for (who, seq) in [("eve", theirs), ("customer", theirs), ("sam", own), ("crm", own), ("eve", Seq(999))] {
+        expect_rejection(&mut play, who, seq, &Refusal::NotAllowed);
+    }
+    play.script("1:04 eve says three");
+    expect_rejection(&mut play, "eve", own, &Refusal::RetractExpired);
+    play.service.retract_within = 0;
+    let last = say(&mut play, "1:05 eve says four");
+    expect_rejection(&mut play, "eve", last, &Refusal::NotAllowed);
+}
+
+#[test]
+fn retractions_are_bounded() {
+    let mut play = served();
+    play.service.rate.events_per_second = 0;
+    let first = say(&mut play, "0:03 eve says first");
+    for _ in 0..RETRACTABLE_MAX {
+        say(&mut play, "0:03 eve says more");
+    }
+    expect_rejection(&mut play, "eve", first, &Refusal::RetractExpired);
+    for _ in 0..RETRACTIONS_MAX {
+        let seq = say(&mut play, "0:03 eve says oops");
+        retract(&mut play, "eve", seq);
+    }
+    let last = say(&mut play, "0:03 eve says last");
+    expect_rejection(&mut play, "eve", last, &Refusal::RetractExpired);
+    assert!(!play.view("customer").contains("oops"));
+}
+
+#[test]
+fn a_blocked_visitor_is_told_so_and_the_chat_closes() {
+    let mut play = Play::at(Start::Waiting);
+    play.center.level = 3;
+    let link = Identified::unlinked(play.session.id(), play.session.seq());
+    play.ask(Actor::System, Act::Identified(Identified { blocked: true, stamp: 1, ..link }));
+    assert_ne!(play.session.phase(), Phase::Online);
+    assert_eq!(play.view("customer").matches("Chat is not available").count(), 1);
+}

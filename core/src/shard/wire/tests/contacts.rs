@@ -92,8 +92,14 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
 
 pub(super) fn responses() -> Vec<(&'static str, Response)> {
     let previous = Some(Previous { session: SESSION, agent: ann(), at: Time(9) });
-    let link =
-        Identification { contact: CONTACT, verified: true, previous, tags: vec!["a".into()], stamp: 11 };
+    let link = Identification {
+        blocked: false,
+        contact: CONTACT,
+        verified: true,
+        previous,
+        tags: vec!["a".into()],
+        stamp: 11,
+    };
     let written = Written {
         contact: CONTACT,
         version: 3,

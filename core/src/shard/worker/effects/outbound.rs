@@ -219,6 +219,17 @@ impl TranscriptBuilder {
     }
 }
 
+/// Applies an edit, an unsend or a retraction to the entry that it names.
+fn amend(entries: &mut Vec<TranscriptEntry>, event: &Event) {
+    if let EventKind::MessageDeleted(deleted) = &event.what {
+        entries.retain(|entry| entry.seq != deleted.seq);
+    } else if let EventKind::MessageEdited(edit) = &event.what
+        && let Some(entry) = entries.iter_mut().rfind(|entry| entry.seq == edit.seq && entry.is_message())
+    {
+        entry.text.clone_from(&edit.text);
+    }
+}
+
 /// Fills in the request's transcript, up to event `to`.
 async fn read_transcript(
     rows: &dyn Rows,
@@ -239,7 +250,10 @@ async fn read_transcript(
         let page = reading::events(rows, id, chain, (at, to), limits::PAGE_EVENTS).await?;
         let Some(last) = page.last() else { break };
         (at, events) = (last.seq, events + page.len());
-        entries.extend(page.iter().filter_map(|event| builder.entry(event)));
+        for event in &page {
+            amend(&mut entries, event);
+            entries.extend(builder.entry(event));
+        }
     }
     entries.drain(..entries.len().saturating_sub(max_entries));
     *transcript = entries;

@@ -377,7 +377,7 @@ fn in_unit_reader(session: &Session, who: &Principal) -> Result<Reader, Refusal>
 
 fn reader(journal: &OpenJournal, who: &Principal) -> Result<Reader, Refusal> {
     let session = journal.session().ok_or(Refusal::NoSession)?;
-    in_unit_reader(session, who)
+    Ok(in_unit_reader(session, who)?.as_of(journal.readable()))
 }
 
 /// Whether a new follower would get none of the adopted, unpublished events. Attaching it then discloses

@@ -125,7 +125,7 @@ impl Worker {
         let batch = Batch {
             source: self.event_source(at.journal),
             sender,
-            reader: Reader::of_webhook(for_staff),
+            reader: at.session.webhook_reader(for_staff).as_of(at.journal.readable()),
             types: target.events.clone(),
             for_staff,
             range: (progress.cursor, at.state.pending_seq),

@@ -1,0 +1,33 @@
+//! Blocks the contact of a conversation, or lifts its block. A retry sets the same state again.
+
+use super::{Attempt, Directory};
+use crate::contact::{ContactBlock, ContactError, Conversation, Written};
+use crate::types::Time;
+
+impl Directory {
+    /// `until` is `None` to lift the block. A conversation that identifies nobody has no contact.
+    pub(super) async fn block(
+        &self,
+        conversation: &Conversation,
+        until: Option<Time>,
+        by: &str,
+    ) -> Attempt<Written> {
+        let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
+        let (link, _) = self.ensure_link(conversation, None).await?.ok_or(ContactError::NoContact)?;
+        let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
+        let (mut after, now) = (before.clone(), self.services.runtime.now());
+        match until {
+            Some(_) if before.identifiers().is_empty() => return Err(ContactError::NoContact.into()),
+            Some(until) => {
+                let (unit, by) = (conversation.unit.clone(), by.to_owned());
+                after.place_block(
+                    link.contact,
+                    ContactBlock { unit, until, by, verified: link.verified },
+                    now,
+                );
+            }
+            None => after.lift_blocks(&conversation.unit, link.verified, now),
+        }
+        Ok(Written::of(&self.store(Some(&before), after).await?))
+    }
+}

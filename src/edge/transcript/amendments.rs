@@ -1,0 +1,48 @@
+//! The edits and unsends of a channel's customer. They follow the message that they change, so a transcript
+//! collects them before it writes anything. The event feed shows the events unchanged.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::session::event::{Event, EventKind};
+use crate::types::Seq;
+
+/// Edited text that is held for one transcript. Further edits appear only as their own events.
+const TEXT_BYTES: usize = 16 << 20;
+
+/// The final state of each changed message.
+#[derive(Debug, Default)]
+pub struct Amendments {
+    edited: BTreeMap<Seq, String>,
+    unsent: BTreeSet<Seq>,
+    bytes: usize,
+}
+
+impl Amendments {
+    /// Takes note of the next event.
+    pub fn collect(&mut self, event: &Event) {
+        match &event.what {
+            EventKind::MessageEdited(edit) if self.bytes + edit.text.len() <= TEXT_BYTES => {
+                let replaced = self.edited.insert(edit.seq, edit.text.clone());
+                self.bytes = self.bytes + edit.text.len() - replaced.map_or(0, |text| text.len());
+            }
+            EventKind::MessageDeleted(deleted) if !deleted.retracted => self.unsent.extend([deleted.seq]),
+            _ => {}
+        }
+    }
+
+    /// The event as the transcript shows it; `None` if it holds unsent text.
+    pub fn apply<'e>(&self, event: &'e Event) -> Option<Cow<'e, Event>> {
+        let message = if let EventKind::MessageEdited(edit) = &event.what { edit.seq } else { event.seq };
+        if self.unsent.contains(&message) {
+            return None;
+        }
+        let mut event = Cow::Borrowed(event);
+        if let Some(edited) = self.edited.get(&event.seq)
+            && let EventKind::Message { text, .. } = &mut event.to_mut().what
+        {
+            text.clone_from(edited);
+        }
+        Some(event)
+    }
+}

@@ -1,0 +1,196 @@
+//! Blocking and retraction through the API.
+
+use holdfast_simulator::{Action, Kind};
+use serde_json::{Value, json};
+
+use super::support::Harness;
+use crate::support::http::{Answer, ask};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+const IDENTITY_KEY: &str = "a-shared-secret-of-the-customer-portal";
+
+async fn start() -> Node {
+    let center = center().replace("units = [\"demo\"]", "units = [\"demo\", \"care\", \"other\"]");
+    let password = center.lines().find(|line| line.starts_with("password")).expect("a password");
+    let units = ["care", "other"].map(|unit| {
+        format!(
+            "[unit.{unit}]\ntitle = 'U'\n[queue.{unit}]\nunit = '{unit}'\n[service.{unit}]\nunit = '{unit}'\n\
+             queue = '{unit}'\nretract_within = '15m'\nidentity_key = '{IDENTITY_KEY}'\n"
+        )
+    });
+    let staff = [
+        ("tia", "agent", "care"),
+        ("tom", "agent", "care"),
+        ("tess", "supervisor", "care"),
+        ("tad", "admin", "care"),
+        ("otto", "supervisor", "other"),
+    ];
+    let staff = staff.map(|(name, role, unit)| {
+        let queues = if role == "agent" { "queues = ['care']" } else { "" };
+        format!(
+            "[agent.{name}]\nnick = '{name}'\nunits = ['{unit}']\nroles = ['{role}']\n{queues}\n{password}\n"
+        )
+    });
+    Plan::new().center(&format!("{center}{}{}", units.concat(), staff.concat())).start().await
+}
+
+async fn visitor(node: &Node, service: &str) -> Customer {
+    Customer::create_with(node, &json!({"service": service, "contact": {"email": "kim@example.com"}})).await
+}
+
+async fn block(caller: &Agent, method: &str, session: &str, body: Value) -> Answer {
+    caller.ask(method, &format!("/v1/sessions/{session}/block")).json(&body).send().await
+}
+
+/// Whether the chat was turned away, once the directory has identified it.
+async fn is_turned_away(node: &Node, customer: &Customer) -> bool {
+    let path = format!("/v1/sessions/{}/events", customer.session);
+    let key = Agent::with_token(node, KEY);
+    until("the identification", || async {
+        let feed = key.ask("GET", &path).send().await.text;
+        feed.contains("\"identified\"").then(|| feed.contains("Chat is not available"))
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted() {
+    let mut node = start().await;
+    let tia = Agent::sign_in(&node, "tia").await;
+    let mut socket = tia.ready().await;
+    let first = visitor(&node, "care").await;
+    tia.accept(&mut socket, &first.session).await;
+    let placed = block(&tia, "PUT", &first.session, json!({"for": "2d"})).await.good();
+    assert_eq!((&placed["blocked"], &placed["by"]), (&json!(true), &json!("agent:tia")));
+    assert!(first.events().await.iter().any(|event| event["type"] == "closed"));
+
+    node.kill();
+    node.start_again().await;
+    assert!(is_turned_away(&node, &visitor(&node, "care").await).await);
+    assert!(!is_turned_away(&node, &visitor(&node, "other").await).await);
+    let claims = json!({"sub": "kim", "exp": 4_000_000_000_u64, "email": "kim@example.com"});
+    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
+    let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
+    let body = json!({"service": "care", "identity": identity, "contact": {"email": "kim@example.com"}});
+    assert!(!is_turned_away(&node, &Customer::create_with(&node, &body).await).await, "a signed-in customer");
+
+    let tia = Agent::sign_in(&node, "tia").await;
+    assert_eq!(block(&tia, "GET", &first.session, json!({})).await.good(), placed);
+    assert_eq!(block(&tia, "DELETE", &first.session, json!({})).await.good(), json!({"blocked": false}));
+    assert!(!is_turned_away(&node, &visitor(&node, "care").await).await);
+}
+
+#[tokio::test]
+async fn only_a_conversations_agents_and_supervisors_block_and_only_identified_visitors() {
+    let node = start().await;
+    let customer = visitor(&node, "care").await;
+    let session = &customer.session;
+    for (name, code) in
+        [("tom", "not_in_session"), ("tad", "not_allowed"), ("otto", "no_session"), ("tess", "")]
+    {
+        let caller = Agent::sign_in(&node, name).await;
+        for method in ["GET", "PUT", "DELETE"] {
+            assert_eq!(block(&caller, method, session, json!({})).await.code(), code, "{method} by {name}");
+        }
+    }
+    assert_eq!(customer.ask("PUT", "/block").json(&json!({})).send().await.status, 404);
+    let url = format!("{}/v1/sessions/{session}/block", node.staff());
+    assert_eq!(ask("PUT", &url).bearer(&customer.token).json(&json!({})).send().await.status, 401);
+
+    let tess = Agent::sign_in(&node, "tess").await;
+    for length in ["400d", "0s", "soon"] {
+        assert_eq!(block(&tess, "PUT", session, json!({"for": length})).await.code(), "malformed_field");
+    }
+    let anonymous = Customer::create_with(&node, &json!({"service": "care"})).await;
+    assert_eq!(block(&tess, "PUT", &anonymous.session, json!({})).await.code(), "no_identifier");
+    assert_eq!(anonymous.send("m", "Still here").await.status, 200);
+}
+
+#[tokio::test]
+async fn a_retracted_message_is_withheld_on_every_customer_path_even_from_the_record() {
+    let node = start().await;
+    let tia = Agent::sign_in(&node, "tia").await;
+    let mut socket = tia.ready().await;
+    let customer = visitor(&node, "care").await;
+    let session = &customer.session;
+    tia.accept(&mut socket, session).await;
+    let seq = tia.say(&mut socket, session, ("m1", "Another customer's address")).await;
+    let path = format!("/v1/sessions/{session}/messages/{seq}/retract");
+    for (name, code) in
+        [("tom", "not_in_session"), ("tad", "not_allowed"), ("otto", "no_session"), ("tia", "")]
+    {
+        let caller = Agent::sign_in(&node, name).await;
+        assert_eq!(caller.ask("POST", &path).json(&json!({})).send().await.code(), code, "{name}");
+    }
+    let expect_withheld = || async {
+        for below in ["/events", "/transcript", "/transcript?format=xml"] {
+            let seen = customer.ask("GET", below).send().await;
+            assert!(
+                seen.text.contains("retracted") && !seen.text.contains("Another customer"),
+                "{}",
+                seen.text
+            );
+        }
+        let feed = tia.ask("GET", &format!("/v1/sessions/{session}/events")).send().await;
+        assert!(feed.text.contains("Another customer"), "{}", feed.text);
+    };
+    expect_withheld().await;
+
+    let act = |name: &str| tia.ask("POST", &format!("/v1/sessions/{session}/{name}")).json(&json!({})).send();
+    act("close").await.good();
+    act("conclude").await.good();
+    let key = Agent::with_token(&node, KEY);
+    until("the record", || async {
+        let record = key.ask("GET", &format!("/v1/records/{session}")).send().await.json();
+        (record["state"] == "closed").then_some(())
+    })
+    .await;
+    expect_withheld().await;
+}
+
+#[tokio::test]
+async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
+    let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("retract_within = '15m'").start().await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    phone.text("Hello").await;
+    let session = harness.session(&phone).await;
+    let ann = harness.agent(&session).await;
+    let path = format!("/v1/sessions/{session}/messages");
+    let seq = ann.ask("POST", &path).json(&json!({"text": "Hi"})).send().await.good()["seq"].clone();
+    let retraction = ann.ask("POST", &format!("{path}/{seq}/retract")).json(&json!({})).send().await;
+    assert_eq!(retraction.code(), "already_sent");
+
+    assert_eq!(block(&ann, "PUT", &session, json!({})).await.good()["blocked"], true);
+    harness.event(&session, |event| event["type"] == "closed").await;
+    phone.text("Dropped").await;
+    assert_eq!(block(&ann, "DELETE", &session, json!({})).await.good()["blocked"], false);
+    phone.text("Sorry").await;
+    let next = until("the next conversation", || async {
+        harness.sessions(&phone).await.into_iter().find(|other| *other != session)
+    })
+    .await;
+    let texts = json!([harness.events(&session).await, harness.events(&next).await]).to_string();
+    assert!(texts.contains("Sorry") && !texts.contains("Dropped"), "{texts}");
+}
+
+#[tokio::test]
+async fn a_transcript_shows_edited_text_and_omits_unsent_text() {
+    let harness = Harness::start(&[Kind::WhatsApp]).await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    let (typo, regret) = (phone.text("Ordr 7").await, phone.text("Regrettable").await);
+    phone.send(Action::Edit { message: typo, text: "Order 7".into() }).await;
+    phone.send(Action::Edit { message: regret.clone(), text: "Regrettable still".into() }).await;
+    phone.send(Action::Delete { message: regret }).await;
+    let session = harness.session(&phone).await;
+    for format in ["json", "xml"] {
+        let path = format!("/v1/sessions/{session}/transcript?format={format}");
+        let text = harness.staff("GET", &path).send().await.text;
+        assert!(
+            text.contains("Order 7") && !text.contains("Ordr") && !text.contains("Regrettable"),
+            "{text}"
+        );
+    }
+    assert!(json!(harness.events(&session).await).to_string().contains("Ordr 7"), "the feed is append-only");
+}
