@@ -23,13 +23,17 @@ def capture(request):
     return httpx.Response(200, json={"success": True, "contacts": [contact], "messages": [{"id": "wamid.9"}]})
 
 
-client = pywa.WhatsApp(phone_id="104", token="token", session=httpx.Client(transport=httpx.MockTransport(capture)))
+client = pywa.WhatsApp(
+    phone_id="104", token="token", session=httpx.Client(transport=httpx.MockTransport(capture))
+)
 to = {"to": "15550100", "tracker": "S.7.0"}
 
 
 def carousel(buttons):
     cards = [
-        callback.ImageCarouselCard(image=f"https://example.com/{name}.png", body=f"{name}\nMonthly", buttons=buttons(name))
+        callback.ImageCarouselCard(
+            image=f"https://example.com/{name}.png", body=f"{name}\nMonthly", buttons=buttons(name)
+        )
         for name in ("Basic", "Pro")
     ]
     client.send_carousel(body="Plans", cards=cards, **to)
@@ -45,12 +49,17 @@ calls = {
     "list": lambda: client.send_message(
         text="Pick", buttons=types.SectionList("Choose", [types.Section("Money", [row])]), **to
     ),
-    "link": lambda: client.send_message(text="See", buttons=types.URLButton("View", "https://example.com/o"), **to),
+    "link": lambda: client.send_message(
+        text="See", buttons=types.URLButton("View", "https://example.com/o"), **to
+    ),
     "link_cards": lambda: carousel(lambda name: types.URLButton("Select", f"https://example.com/{name}")),
     "answer_cards": lambda: carousel(lambda name: [types.Button("Select", f"hf:7:{name.lower()}")]),
     "document": lambda: client.send_document(document="55", filename='a".pdf', caption="Invoice", **to),
     "template": lambda: client.send_template(
-        name="follow_up", language=templates.TemplateLanguage.ENGLISH, params=[templates.BodyText.params("a b")], **to
+        name="follow_up",
+        language=templates.TemplateLanguage.ENGLISH,
+        params=[templates.BodyText.params("a b")],
+        **to,
     ),
     "typing": lambda: client.indicate_typing("wamid.1"),
 }
