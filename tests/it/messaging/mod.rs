@@ -1,5 +1,6 @@
 //! Messaging channels, event webhooks and push, against the provider simulator and local receivers.
 
 mod channels;
+mod inbound;
 mod moderation;
 mod support;

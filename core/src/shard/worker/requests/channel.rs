@@ -2,13 +2,13 @@
 //! refers to. Both are lookups of message ids (rule 9).
 
 use super::senders::channel_hash;
-use crate::session::Session;
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, Correlation, Event, EventKind, Notice, Redirect,
     Referenced, following_id,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
+use crate::session::{Phase, Session};
 use crate::shard::api::messages::Reply;
 use crate::shard::api::{Receipt, RequestError};
 use crate::shard::history::channel_ids::ChannelIds;
@@ -138,6 +138,9 @@ fn resolve(
     found: Option<&Event>,
 ) -> Result<(), RequestError> {
     let session = journal.session().ok_or(RequestError::Closing)?;
+    if session.phase() == Phase::Unborn && event.birth.is_none() {
+        return Err(Refusal::NoSession.into());
+    }
     if !session.needs_channel_nick() {
         // Or its masked values would be counted in every message.
         event.nick = None;
