@@ -67,6 +67,11 @@ function Notices({ chat }: { chat: Chat }) {
       <p class="notice" role="status" hidden={chat.line.value !== "reconnecting"}>
         {t("line.reconnecting")}
       </p>
+      {chat.push.hasFailed.value && (
+        <p id="notify-failed" class="notice" role="alert">
+          {t("notify.failed")}
+        </p>
+      )}
     </>
   );
 }

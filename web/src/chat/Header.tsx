@@ -3,12 +3,24 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { t } from "../i18n/index.ts";
-import { Avatar, BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, MoreIcon } from "../ui/index.tsx";
+import {
+  Avatar,
+  BellIcon,
+  BubbleIcon,
+  Button,
+  CheckIcon,
+  CloseIcon,
+  DownIcon,
+  DownloadIcon,
+  MoreIcon,
+  PhoneIcon,
+} from "../ui/index.tsx";
 import { isFramed } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
+import { browserPush } from "./notify/push.ts";
+import { hasSound } from "./notify/sound.ts";
 import { tellSite } from "./site/host.ts";
-import { hasSound } from "./sound.ts";
 
 export function Header({ chat, title }: { chat: Chat; title: string }) {
   const partner = chat.partner.value;
@@ -38,6 +50,7 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
   const isOpen = useSignal(false);
   const menu = useRef<HTMLDivElement>(null);
   const model = chat.model.value;
+  const isNotified = !!chat.push.choice.value;
 
   useEffect(() => {
     const away = (event: Event) => {
@@ -90,6 +103,12 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
           {t("menu.sound")}
           {hasSound.value ? <CheckIcon /> : null}
         </Button>
+        {browserPush.value && !chat.ended.value && (
+          <Button bare id="notify" icon={PhoneIcon} aria-pressed={isNotified} onClick={() => chat.push.toggle()}>
+            {t("notify.button")}
+            {isNotified ? <CheckIcon /> : null}
+          </Button>
+        )}
         {chat.ended.value ? (
           <Button bare icon={BubbleIcon} onClick={then(() => chat.again())}>
             {t("menu.new")}

@@ -5,6 +5,12 @@ const hash = new URLSearchParams(location.hash.slice(1));
 const invitation = hash.get("invitation");
 const session = hash.get("session");
 
+/** The token of a link from an email or a notification. */
+function link(name: string): { session: string; token: string } | null {
+  const token = hash.get(name);
+  return session && token ? { session, token } : null;
+}
+
 export const asked = {
   service: query.get("service") || "support",
   title: query.get("title") ?? "",
@@ -15,6 +21,10 @@ export const asked = {
   theme: query.get("theme") ?? "",
   /** Somebody else's conversation that this page was invited to. */
   invited: invitation && session ? { invitation, session } : null,
+  resume: link("resume"),
+  unsubscribe: link("unsubscribe"),
+  /** Whether a widget opened this window to ask for the permission to notify. */
+  notify: hash.has("notify"),
 } as const;
 
 /** Whether another page shows this one in a frame. */

@@ -6,13 +6,26 @@
 import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import type { Event, ServiceShown } from "../api/index.ts";
 import { ConversationModel, draft, messageText, resetsIdle } from "../conversation/index.ts";
-import { errorText, language, t } from "../i18n/index.ts";
-import { type ConnectionState, CustomerConnection, clock, Problem, Store, withRetry } from "../transport/index.ts";
+import { language } from "../i18n/index.ts";
+import { type ConnectionState, CustomerConnection, clock, Store, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
+import { Push } from "./notify/push.ts";
+import { ring } from "./notify/sound.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { data, isShown, known, sitePage } from "./site/host.ts";
-import { ring } from "./sound.ts";
-import { type Created, enter, isCreated, renew, reopen, type Visit, Visits } from "./visit.ts";
+import {
+  type Created,
+  customerData,
+  enter,
+  entryError,
+  isCreated,
+  isUsable,
+  only,
+  renew,
+  reopen,
+  type Visit,
+  Visits,
+} from "./visit.ts";
 import { Idle, Place } from "./waiting.ts";
 
 const PEOPLE = ["customer", "agent", "supervisor", "bot"];
@@ -34,6 +47,7 @@ export class Chat {
   readonly peek = signal<{ name: string; text: string } | null>(null);
   readonly place = new Place();
   readonly idle = new Idle();
+  readonly push: Push;
   readonly question = draft(store, `question.${asked.service}`);
   readonly text = draft(store, `draft.${asked.service}`);
   /** Who answers: the last of staff who has joined or spoken. */
@@ -50,13 +64,21 @@ export class Chat {
   private visits: Visits;
   private visit: Visit | null;
   private connection: CustomerConnection | null = null;
-  private isInvited = asked.invited !== null;
+  /** Whether an invitation or a resume link opened the conversation. */
+  private isInvited: boolean;
 
   constructor(service: ReadonlySignal<ServiceShown | null>) {
     this.service = service;
-    // An invitation is a conversation of its own: the reader's own one goes on beside it.
-    this.visits = new Visits(store, asked.invited ? `invited.${asked.invited.session}` : asked.service);
+    this.push = new Push(store, service);
+    const own = new Visits(store, asked.service);
+    const known = own.get();
+    // A link's conversation is stored beside the customer's own one, unless they are the same.
+    const resume = isUsable(known) && known.session === asked.resume?.session ? null : asked.resume;
+    const linked = asked.invited ?? resume;
+    this.isInvited = !!linked;
+    this.visits = linked ? new Visits(store, `invited.${linked.session}`) : own;
     this.visit = this.visits.get();
+    if (resume && !isUsable(this.visit)) this.visit = this.visits.begin({ resume: resume.token, invited: resume.session });
     this.visits.watch((visit) => this.elsewhere(visit));
     if (isCreated(this.visit)) this.open(this.visit);
     else if (this.visit) void this.create(this.visit);
@@ -113,14 +135,16 @@ export class Chat {
     const kept = [this.question.value, ...unsent, this.text.value].filter((text) => text.trim());
     if (this.visit) this.visits.forget(this.visit);
     this.leave();
-    if (this.isInvited) {
-      this.isInvited = false;
-      this.visits = new Visits(store, asked.service);
-    }
+    if (this.isInvited) this.leaveLink();
     this.text.value = "";
     this.question.value = kept.join("\n\n");
     this.visit = this.visits.get();
     if (isCreated(this.visit)) this.open(this.visit);
+  }
+
+  private leaveLink(): void {
+    this.isInvited = false;
+    this.visits = new Visits(store, asked.service);
   }
 
   /** The text stays in the draft until the new conversation exists. If that is rejected, it moves to the form. */
@@ -165,9 +189,10 @@ export class Chat {
   private notCreated(visit: Visit, problem: unknown): void {
     this.visits.forget(visit);
     this.visit = null;
+    if (visit.resume) this.leaveLink();
     batch(() => {
       this.question.value ||= visit.text ?? "";
-      this.trouble.value = why(visit, problem);
+      this.trouble.value = entryError(visit, problem);
       this.view.value = "form";
       this.line.value = "";
     });
@@ -188,6 +213,7 @@ export class Chat {
       onEvent: (event) => this.happened(event, visit),
     });
     this.connect(visit, model);
+    this.push.follow(visit);
     batch(() => {
       this.model.value = model;
       this.ended.value = "";
@@ -221,6 +247,7 @@ export class Chat {
     // Of its flow a customer is shown the questions alone.
     if (event.type === "flow") this.asks.value = event.state === "begun";
     if (event.type === "closed" || (event.type === "left" && event.party === visit.party)) this.over("over");
+    if (event.type === "message_deleted") this.peek.value = null;
     const text = messageText(event);
     if (text === null || event.by === visit.party || clock.now() - Date.parse(event.at) > 60_000) return;
     if (!isLooking()) {
@@ -271,12 +298,6 @@ export class Chat {
   }
 }
 
-function why(visit: Visit, problem: unknown): string {
-  if (!(problem instanceof Problem)) return errorText({});
-  const isUsedUp = visit.invitation && [401, 403, 404, 410].includes(problem.status);
-  return isUsedUp ? t("refused.invitation") : errorText(problem.details);
-}
-
 const isLooking = (): boolean =>
   isShown.peek() && document.visibilityState === "visible" && (document.hasFocus() || !isShown.peek());
 
@@ -286,9 +307,3 @@ function calms(event: Event, model: ConversationModel): boolean {
   if (event.type === "notice") return resetsIdle(event);
   return event.type === "closed";
 }
-
-const only = (fields: Record<string, string | undefined>): Record<string, string> =>
-  Object.fromEntries(Object.entries(fields).filter((field): field is [string, string] => !!field[1]));
-
-const customerData = (given: Record<string, string>): Record<string, string> =>
-  Object.fromEntries(Object.entries(given).map(([key, value]) => [key.startsWith("customer.") ? key : `customer.${key}`, value]));

@@ -1,7 +1,7 @@
 /** The conversation as a text to keep. */
 
 import type { Event } from "../api/index.ts";
-import { type ConversationModel, describeForCustomer } from "../conversation/index.ts";
+import { type ConversationModel, describeForCustomer, withoutRetracted } from "../conversation/index.ts";
 import { day, fullTime, t, time } from "../i18n/index.ts";
 
 /** Directions and names are marked for the screen; a text file is read in other programs. */
@@ -15,7 +15,7 @@ export function lines(model: ConversationModel): string[] {
     const told = describeForCustomer(event, model);
     return told ? [`${time(event.at)} ${plain(told)}`] : [];
   };
-  return model.events.value.flatMap(line);
+  return withoutRetracted(model.events.value).flatMap(line);
 }
 
 /** Saves it as a file that any editor opens. */

@@ -8,6 +8,8 @@ import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
 import { asked, isFramed } from "./asked.ts";
 import { Chat } from "./chat.ts";
+import { Prompt } from "./notify/Prompt.tsx";
+import { loadPush } from "./notify/push.ts";
 import { Page } from "./Page.tsx";
 import { describe } from "./service.ts";
 import { tellSite } from "./site/host.ts";
@@ -30,18 +32,21 @@ paint();
 
 const page = document.getElementById("page");
 const service = signal<ServiceShown | null>(null);
-const chat = new Chat(service);
+const chat = asked.notify || asked.unsubscribe ? null : new Chat(service);
 // The page is there at once, with a name and a question, which can always be asked for. It is shown a moment later, with its language and
 // the service's own form if they come soon.
 const spoken = setLanguage([asked.language, ...navigator.languages].filter(Boolean), CUSTOMER_LANGUAGES);
 const described = describe(asked.service).then((found) => {
   service.value = found;
   if (found?.track_page) tellSite("track");
+  void loadPush(found);
 });
 root.classList.add("early");
 void Promise.race([Promise.all([spoken, described]), wait(500)]).then(() => root.classList.remove("early"));
-if (page) render(<Page chat={chat} service={service} />, page);
+if (page) render(chat ? <Page chat={chat} service={service} /> : <Prompt service={service} />, page);
 tellSite("ready");
+// A link that differs only in its fragment does not load the page again by itself.
+window.addEventListener("hashchange", () => location.reload());
 // Whoever comes into the page finds the cursor where one writes; on a phone the keyboard would hide half of it.
 const toWriting = () => {
   const isFree = document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches;
@@ -50,4 +55,4 @@ const toWriting = () => {
 };
 window.addEventListener("focus", toWriting);
 toWriting();
-effect(() => tellSite("talking", { on: !!chat.model.value && !chat.ended.value }));
+effect(() => tellSite("talking", { on: !!chat?.model.value && !chat.ended.value }));

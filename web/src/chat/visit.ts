@@ -4,7 +4,8 @@
  */
 
 import type { Entered } from "../api/index.ts";
-import { call, type Store, uid, withRetry } from "../transport/index.ts";
+import { errorText, t } from "../i18n/index.ts";
+import { call, Problem, type Store, uid, withRetry } from "../transport/index.ts";
 
 export interface Visit {
   /** The creation key. It is stored before it is used, so that a repeat after a reload finds the same session. */
@@ -15,7 +16,9 @@ export interface Visit {
   data?: Record<string, string>;
   identity?: string;
   invitation?: string;
-  /** The session of the invitation. */
+  /** The token of a resume link. */
+  resume?: string;
+  /** The session of the invitation or the resume link. */
   invited?: string;
   session?: string;
   party?: number;
@@ -27,15 +30,32 @@ export type Created = Visit & { session: string; party: number; token: string };
 
 export const isCreated = (visit: Visit | null): visit is Created => !!visit?.session;
 
-/** Creates or joins the session. Every retry sends the same key and body, without empty fields. */
+export const isUsable = (visit: Visit | null): visit is Created =>
+  isCreated(visit) && !(Date.parse(visit.expires_at ?? "") < Date.now());
+
+/** Creates, joins or resumes the session. Every retry sends the same key and body, without empty fields. */
 export function enter(visit: Visit, service: string): Promise<Entered> {
-  const { key, contact, data, invitation, invited = "" } = visit;
+  const { key, contact, data, invitation, resume, invited = "" } = visit;
+  if (resume) return call("POST /v1/sessions/{session}/resume", { path: { session: invited }, body: { token: resume } });
   const [nick, text, identity] = [visit.nick, visit.text, visit.identity].map((value) => value || undefined);
   const header = { "Idempotency-Key": key };
   return invitation
     ? call("POST /v1/sessions/{session}/join", { path: { session: invited }, header, body: { invitation, nick } })
     : call("POST /v1/sessions", { header, body: { service, nick, text, contact, data, identity } });
 }
+
+export function entryError(visit: Visit, problem: unknown): string {
+  if (!(problem instanceof Problem)) return errorText({});
+  if (visit.resume) return t("refused.link");
+  const isUsedUp = visit.invitation && [401, 403, 404, 410].includes(problem.status);
+  return isUsedUp ? t("refused.invitation") : errorText(problem.details);
+}
+
+export const only = (fields: Record<string, string | undefined>): Record<string, string> =>
+  Object.fromEntries(Object.entries(fields).filter((field): field is [string, string] => !!field[1]));
+
+export const customerData = (given: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(Object.entries(given).map(([key, value]) => [key.startsWith("customer.") ? key : `customer.${key}`, value]));
 
 /** Starts the next conversation of a closed one's thread. Every tab and device gets the same session. */
 export async function reopen(closed: Created, onRetry: () => void): Promise<Created> {

@@ -8,6 +8,20 @@ export function messageText(event: Event): string | null {
   return event.type === "notice" && event.kind === "file" ? event.name : null;
 }
 
+/**
+ * The events as a customer sees them: each `message_deleted` takes the place of its message, which the server
+ * no longer sends after a reload.
+ */
+export function withoutRetracted(events: readonly Event[]): Event[] {
+  const bySeq = new Map(events.map((event) => [event.seq, event]));
+  for (const event of events) {
+    if (event.type !== "message_deleted") continue;
+    bySeq.delete(event.seq);
+    bySeq.set(event.of, { ...event, seq: event.of, at: bySeq.get(event.of)?.at ?? event.at });
+  }
+  return [...bySeq.values()].sort((a, b) => a.seq - b.seq);
+}
+
 const RESETS_IDLE: Record<NoticeKind, boolean> = { url: true, custom: true, file: true, nick: false, read: false };
 
 /** Whether a notice dismisses the idle countdown. An unknown kind does. */

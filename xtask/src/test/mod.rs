@@ -128,6 +128,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("links, Markdown and history", "messages.mjs"),
             ("the responses page", "responses.mjs"),
             ("embedded pages", "center/embedding.mjs"),
+            ("notifications and resume links", "center/notify.mjs"),
             ("routing reasons and takeover", "center/supervisor.mjs"),
             ("agents and a supervisor", "floor.mjs"),
         ] {

@@ -44,7 +44,7 @@ function C(t) {
 }
 function w() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), D(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, ce(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
@@ -53,12 +53,12 @@ function w() {
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = D(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && O(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = ne(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
 function T(e, t, n, r, i) {
 	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = E(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
 	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,21 +66,21 @@ function T(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), le(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
 	return r;
 }
-function E(e, t, n, r) {
+function ne(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = ne(o, t, n, !1));
 		return t;
 	}
 	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function D(e, t, n, r) {
+function E(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function D(e, t, n, r) {
 	}
 	return -1;
 }
-function ne(e, t, n) {
+function re(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function re(e, t, n, r, i) {
+function ie(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ne(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || ne(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ae(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function re(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function ie(t) {
+function ae(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function ie(t) {
 		}
 	};
 }
-function O(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, b, C, w, T, E, D, ne, re, ie, O, se, k, A, j = n.type;
+function D(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, C, w, T, ne, E, re, ie, ae, D, ce, O, k, A = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof j == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = oe(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof A == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = j.prototype) && f.render, E = (f = j.contextType) && i[f.__c], D = f ? E ? E.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new j(w, D) : (n.__c = g = new S(w, D), g.constructor = j, g.render = ue), E && E.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== y && T && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, D)) {
+			if (w = n.props, T = (f = A.prototype) && f.render, ne = (f = A.contextType) && i[f.__c], E = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new S(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, A.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== y && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, D), T && g.componentDidUpdate && g.__h.push(function() {
+				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(y, b, C);
 				});
-			} else T && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = D, g.props = w, g.__P = t, g.__g &= -5, ne = e.__r, re = T ? 1 : 25;
+			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
 			do
-				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --re);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && le(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ie, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, re && re(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --ie);
+			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ae = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && ue(e, e);
+			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
-						for (; k < o.length; k++) if (A = o[k]) {
-							if (o[k] = null, O) {
-								if (A == se) break;
+						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
+						for (; O < o.length; O++) if (k = o[O]) {
+							if (o[O] = null, D) {
+								if (k == ce) break;
 							} else {
-								if (A.nodeType != 8) break;
-								A.data.startsWith("$s") && (se = ae(O = A));
+								if (k.nodeType != 8) break;
+								k.data.startsWith("$s") && (ce = oe(D = k));
 							}
 						}
 					}
-					if (!O) {
+					if (!D) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						O = c;
+						D = c;
 					}
-					(f = ae(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = oe(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || oe(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || se(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function ae(e, t) {
+function oe(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function ae(e, t) {
 		t && t.push(e);
 	}
 }
-function oe(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(oe));
+function se(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
 }
-function se(t, n, r) {
-	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
+function ce(t, n, r) {
+	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,7 +198,7 @@ function se(t, n, r) {
 		}
 	});
 }
-function ce(t, n, r, i, a, o, s, c, l, u) {
+function le(t, n, r, i, a, o, s, c, l, u) {
 	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
 	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
@@ -212,22 +212,22 @@ function ce(t, n, r, i, a, o, s, c, l, u) {
 	}
 	if (T) {
 		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
-		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || re(t, d, null, y, a);
-		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || re(t, d, y, C[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || re(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, C[d], a));
+		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ie(t, d, null, y, a);
+		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || ie(t, d, y, C[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ie(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, C[d], a));
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function k(t, n, r, i) {
+function O(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function le(t, n, r) {
+function ue(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,10 +235,10 @@ function le(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = ae(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function ue(e, t, n) {
+function de(e, t, n) {
 	return this.constructor(e, n);
 }
 e = { __e: function(e, t, n, r) {
@@ -262,91 +262,91 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var A, j, de, fe = Object.is, pe = 0, me = [], he = [], M = e, ge = M.__r, _e = M.diffed, et = M.__c, tt = M.unmount;
-function nt(e) {
-	var t = A++;
-	M.__h && M.__h(j, t, pe || e), pe = 0;
-	var n = j.__H || (j.__H = {
+var k, A, fe, pe = Object.is, me = 0, he = [], ge = [], j = e, _e = j.__r, et = j.diffed, tt = j.__c, nt = j.unmount;
+function rt(e) {
+	var t = k++;
+	j.__h && j.__h(A, t, me || e), me = 0;
+	var n = A.__H || (A.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function N(e, t) {
-	var n = nt(3);
-	!M.__s && pt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+function M(e, t) {
+	var n = rt(3);
+	!j.__s && mt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
 }
-function rt(e, t) {
-	var n = nt(4);
-	!M.__s && pt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+function it(e, t) {
+	var n = rt(4);
+	!j.__s && mt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
 }
-function P(e) {
-	return pe = 5, it(function() {
+function N(e) {
+	return me = 5, at(function() {
 		return { current: e };
 	}, []);
 }
-function it(e, t) {
-	var n = nt(7);
-	return pt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function at(e, t) {
+	var n = rt(7);
+	return mt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function at() {
-	for (var e = nt(11), t = j.__v; !e.__;) {
+function ot() {
+	for (var e = rt(11), t = A.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function ot(e) {
+function st(e) {
 	for (var t, n = [], r = function() {
 		try {
-			dt(t);
+			ft(t);
 		} catch (r) {
-			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = he.shift();) r();
-	he = n;
+	}; t = ge.shift();) r();
+	ge = n;
 }
-function st() {
+function ct() {
 	var e;
 	do
-		for (ot(1); e = me.shift();) {
+		for (st(1); e = he.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(dt), t.__h.some(ft), t.__h = [];
+				t.__h.some(ft), t.__h.some(pt), t.__h = [];
 			} catch (n) {
-				t.__h = [], M.__e(n, e.__v);
+				t.__h = [], j.__e(n, e.__v);
 			}
 		}
-	while (he.length);
+	while (ge.length);
 }
-M.__k = ot, M.__r = function(e) {
-	ge && ge(e);
-	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(dt), n.__h.some(ft)), n.__h = [], n.__.some(function(e) {
-		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), j = t, A = 0;
-}, M.diffed = function(e) {
+j.__k = st, j.__r = function(e) {
 	_e && _e(e);
+	var t = e.__c, n = t.__H;
+	n && (A == t ? t.__h = [] : (n.__h.some(ft), n.__h.some(pt)), n.__h = [], n.__.some(function(e) {
+		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
+	})), A = t, k = 0;
+}, j.diffed = function(e) {
+	et && et(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && ut(me.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && dt(he.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), j = null;
-}, M.__c = function(e, t) {
+	})), A = null;
+}, j.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(dt), e.__h = e.__h.filter(function(e) {
-				return !e.__ || ft(e);
+			e.__h.some(ft), e.__h = e.__h.filter(function(e) {
+				return !e.__ || pt(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), et && et(e, t);
-}, M.unmount = function(e) {
-	tt && tt(e);
+	}), tt && tt(e, t);
+}, j.unmount = function(e) {
+	nt && nt(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -355,52 +355,52 @@ M.__k = ot, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, ut(he.push(r));
-			} else dt(r);
+				r.__P = n, dt(ge.push(r));
+			} else ft(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && M.__e(t, r.__v));
+	}), r.__H = void 0, t && j.__e(t, r.__v));
 };
-var ct = typeof requestAnimationFrame == "function";
-function lt(e) {
-	var t = function() {
-		clearTimeout(n), ct && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = ct && requestAnimationFrame(t);
-}
+var lt = typeof requestAnimationFrame == "function";
 function ut(e) {
-	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || lt)(st);
+	var t = function() {
+		clearTimeout(n), lt && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = lt && requestAnimationFrame(t);
 }
 function dt(e) {
+	e != 1 && fe == j.requestAnimationFrame || ((fe = j.requestAnimationFrame) || ut)(ct);
+}
+function ft(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function ft(e) {
+function pt(e) {
 	e.__c = e.__();
 }
-function pt(e, t) {
+function mt(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !fe(t, e[n]);
+		return !pe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var mt = Symbol.for("preact-signals");
-function ht() {
-	if (I > 1) I--;
+var ht = Symbol.for("preact-signals");
+function gt() {
+	if (F > 1) F--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = on;
-			for (on = void 0; e !== void 0;) {
+			var e = sn;
+			for (sn = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); tn !== void 0;) {
-			var n = tn;
-			for (tn = void 0, nn++; n !== void 0;) {
+		})(); nn !== void 0;) {
+			var n = nn;
+			for (nn = void 0, rn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && ln(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && un(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function ht() {
 				n = r;
 			}
 		}
-		if (nn = 0, I--, t) throw e;
+		if (rn = 0, F--, t) throw e;
 	}
 }
-function gt(e) {
-	if (I > 0) return e();
-	an = ++rn, I++;
+function _t(e) {
+	if (F > 0) return e();
+	on = ++an, F++;
 	try {
 		return e();
 	} finally {
-		ht();
+		gt();
 	}
 }
-var _t, F = void 0;
-function en(e) {
-	var t = F, n = _t;
-	_t = F = void 0;
+var en, P = void 0;
+function tn(e) {
+	var t = P, n = en;
+	en = P = void 0;
 	try {
 		return e();
 	} finally {
-		F = t, _t = n;
+		P = t, en = n;
 	}
 }
-var tn = void 0, I = 0, nn = 0, rn = 0, an = 0, on = void 0, sn = 0;
-function cn(e) {
-	if (F !== void 0) {
+var nn = void 0, F = 0, rn = 0, an = 0, on = 0, sn = void 0, cn = 0;
+function ln(e) {
+	if (P !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== F) return t = {
+		if (t === void 0 || t.t !== P) return t = {
 			i: 0,
 			S: e,
-			p: F.s,
+			p: P.s,
 			n: void 0,
-			t: F,
+			t: P,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
+		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
 	}
 }
-function L(e, t) {
+function I(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-L.prototype.brand = mt, L.prototype.h = function() {
+I.prototype.brand = ht, I.prototype.h = function() {
 	return !0;
-}, L.prototype.S = function(e) {
+}, I.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? en(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? tn(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, L.prototype.U = function(e) {
+}, I.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && en(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && tn(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, L.prototype.subscribe = function(e) {
+}, I.prototype.subscribe = function(e) {
 	var t = this;
-	return B(function() {
+	return R(function() {
 		var n = t.value;
-		en(function() {
+		tn(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, L.prototype.valueOf = function() {
+}, I.prototype.valueOf = function() {
 	return this.value;
-}, L.prototype.toString = function() {
+}, I.prototype.toString = function() {
 	return this.value + "";
-}, L.prototype.toJSON = function() {
+}, I.prototype.toJSON = function() {
 	return this.value;
-}, L.prototype.peek = function() {
+}, I.prototype.peek = function() {
 	var e = this;
-	return en(function() {
+	return tn(function() {
 		return e.value;
 	});
-}, Object.defineProperty(L.prototype, "value", {
+}, Object.defineProperty(I.prototype, "value", {
 	get: function() {
-		var e = cn(this);
+		var e = ln(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (nn > 100) throw Error("Cycle detected");
+			if (rn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				I !== 0 && nn === 0 && e.l !== an && (e.l = an, on = {
+				F !== 0 && rn === 0 && e.l !== on && (e.l = on, sn = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: on
+					o: sn
 				});
 			}
-			this.v = e, this.i++, sn++, I++;
+			this.v = e, this.i++, cn++, F++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				ht();
+				gt();
 			}
 		}
 	}
 });
-function R(e, t) {
-	return new L(e, t);
+function L(e, t) {
+	return new I(e, t);
 }
-function ln(e) {
+function un(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function un(e) {
+function dn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,86 +528,86 @@ function un(e) {
 		}
 	}
 }
-function dn(e) {
+function fn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function z(e, t) {
-	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sn - 1, this.f = 4;
+function pn(e, t) {
+	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = cn - 1, this.f = 4;
 }
-z.prototype = new L(), z.prototype.h = function() {
+pn.prototype = new I(), pn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sn)) return !0;
-	if (this.g = sn, this.f |= 1, this.i > 0 && !ln(this)) return this.f &= -2, !0;
-	var e = F;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === cn)) return !0;
+	if (this.g = cn, this.f |= 1, this.i > 0 && !un(this)) return this.f &= -2, !0;
+	var e = P;
 	try {
-		un(this), F = this;
+		dn(this), P = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return F = e, dn(this), this.f &= -2, !0;
-}, z.prototype.S = function(e) {
+	return P = e, fn(this), this.f &= -2, !0;
+}, pn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	L.prototype.S.call(this, e);
-}, z.prototype.U = function(e) {
-	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
+	I.prototype.S.call(this, e);
+}, pn.prototype.U = function(e) {
+	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, z.prototype.N = function() {
+}, pn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(z.prototype, "value", { get: function() {
+}, Object.defineProperty(pn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = cn(this);
+	var e = ln(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function fn(e, t) {
-	return new z(e, t);
+function mn(e, t) {
+	return new pn(e, t);
 }
-function pn(e) {
+function hn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		I++;
-		var n = F;
-		F = void 0;
+		F++;
+		var n = P;
+		P = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, gn(e), t;
 		} finally {
-			F = n, ht();
+			P = n, gt();
 		}
 	}
 }
-function mn(e) {
+function gn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, pn(e);
+	e.s = void 0, hn(e);
 }
-function hn(e) {
-	if (F !== this) throw Error("Out-of-order effect");
-	dn(this), F = e, this.f &= -2;
+function _n(e) {
+	if (P !== this) throw Error("Out-of-order effect");
+	fn(this), P = e, this.f &= -2;
 	try {
-		8 & this.f && mn(this);
+		8 & this.f && gn(this);
 	} finally {
-		ht();
+		gt();
 	}
 }
-function gn(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, _t && _t.push(this);
+function er(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, en && en.push(this);
 }
-gn.prototype.c = function() {
+er.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ gn.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, gn.prototype.S = function() {
+}, er.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, pn(this), un(this), I++;
-	var e = F;
-	return F = this, hn.bind(this, e);
-}, gn.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = tn, tn = this);
-}, gn.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
-}, gn.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, hn(this), dn(this), F++;
+	var e = P;
+	return P = this, _n.bind(this, e);
+}, er.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = nn, nn = this);
+}, er.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || gn(this);
+}, er.prototype.dispose = function() {
 	this.d();
 };
-function B(e, t) {
-	var n = new gn(e, t);
+function R(e, t) {
+	var n = new er(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function B(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
-B(function() {
-	_n = this.N;
+var tr, nr, rr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ir = [];
+R(function() {
+	tr = this.N;
 })();
-function V(t, n) {
+function ar(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function rr(e) {
-	if (er) {
-		var t = er;
-		er = void 0, t();
+function or(e) {
+	if (nr) {
+		var t = nr;
+		nr = void 0, t();
 	}
-	er = e && e.S();
+	nr = e && e.S();
 }
-function ir(e) {
-	var t = this, r = e.data, i = H(r);
+function sr(e) {
+	var t = this, r = e.data, i = z(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = it(function() {
+	var a = at(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = fn(function() {
+		var a = mn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = fn(function() {
+		}), o = mn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = B(function() {
-			if (this.N = cr, o.value) {
+		}), s = R(function() {
+			if (this.N = dr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function ir(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
+sr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ir
+		value: sr
 	},
 	props: {
 		configurable: !0,
@@ -700,35 +700,35 @@ ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), V("__b", function(e, t) {
-	if (rr(), typeof t.type == "string") {
+}), ar("__b", function(e, t) {
+	if (or(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), V("__r", function(e, t) {
+}), ar("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		rr();
+		or();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return B(function() {
+			return R(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				rr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), rr(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), or(n);
 	}
-}), V("__e", function(e, t, n, r) {
-	rr(), e(t, n, r);
-}), V("diffed", function(e, t) {
-	rr();
+}), ar("__e", function(e, t, n, r) {
+	or(), e(t, n, r);
+}), ar("diffed", function(e, t) {
+	or();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ar(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = cr(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ar(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
+function cr(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: B(function() {
-			this.N = cr;
+		d: R(function() {
+			this.N = dr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-V("unmount", function(e, t) {
+ar("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ V("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), V("__k", function(e) {
-	return en(e);
-}), V("__h", function(e, t, n, r) {
+}), ar("__k", function(e) {
+	return tn(e);
+}), ar("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,26 +802,26 @@ V("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function H(e, t) {
-	return it(function() {
-		return R(e, t);
+function z(e, t) {
+	return at(function() {
+		return L(e, t);
 	}, []);
 }
-var or = function(e) {
+var lr = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function sr() {
-	gt(function() {
-		for (var e; e = nr.shift();) _n.call(e);
+function ur() {
+	_t(function() {
+		for (var e; e = ir.shift();) tr.call(e);
 	});
 }
-function cr() {
-	nr.push(this) === 1 && (e.requestAnimationFrame || or)(sr);
+function dr() {
+	ir.push(this) === 1 && (e.requestAnimationFrame || lr)(ur);
 }
 // src/i18n/customer/en.ts
-var lr = {
+var fr = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -841,6 +841,7 @@ var lr = {
 	"talk.renamed": "Name changed to {name}",
 	"talk.shared": "{name} shared a link",
 	"talk.file": "{name} sent the file {file}",
+	"talk.retracted": "Message retracted",
 	"talk.ended": "The chat has ended",
 	"talk.endedEmpty": "The chat has ended because everyone left",
 	"talk.endedWait": "The chat has ended because no agent was available",
@@ -893,6 +894,14 @@ var lr = {
 	"menu.new": "Start a new chat",
 	"peek.open": "Open chat",
 	"copy.title": "Chat transcript, {day}",
+	"notify.button": "Notify me",
+	"notify.ask": "Get a notification when we reply while you are away.",
+	"notify.done": "Notifications are on.",
+	"notify.failed": "Notifications could not be turned on. Check your browser settings.",
+	"emails.button": "Unsubscribe",
+	"emails.ask": "Stop emails about new messages in this chat?",
+	"emails.done": "You will get no more emails about this chat.",
+	"emails.failed": "This link is no longer valid.",
 	"refused.tooLong": "This message is too long. Shorten it and try again.",
 	"refused.text": "This text contains characters that cannot be sent. Edit it and try again.",
 	"refused.ended": "Not sent because the chat has ended.",
@@ -901,6 +910,7 @@ var lr = {
 	"refused.service": "Chat is not available here. Please contact us another way.",
 	"refused.signIn": "Please sign in on this website first, then open the chat again.",
 	"refused.invitation": "This invitation has expired or was already used. Please ask for a new one.",
+	"refused.link": "This link is no longer valid. Please start a new chat.",
 	"refused.fileLarge": "This file is too large. The maximum size is {size}.",
 	"refused.fileFull": "Not sent because this chat has reached its file limit.",
 	"refused.fileType": "This file type is not allowed.",
@@ -908,16 +918,16 @@ var lr = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, U = R("en"), ur = [
+}, B = L("en"), pr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], dr = [], fr = (e) => `⁨${e}⁩`;
-function pr(e, t, { count: n = 0 }) {
+], mr = [], hr = (e) => `⁨${e}⁩`;
+function gr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function mr(e, t) {
+function _r(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -925,14 +935,14 @@ function mr(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var hr = (function() {
+var ei = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), gr = function(e, t) {
+})(), ti = function(e, t) {
 	return new URL(e, t).href;
-}, _r = {}, ei = {}, ti = function(e) {
+}, ni = {}, ri = {}, ii = function(e) {
 	return e.pathname.endsWith(".css");
-}, ni = function(e, t, n) {
+}, ai = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -945,7 +955,7 @@ var hr = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, W = function(e, t, n) {
+}, V = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -959,9 +969,9 @@ var hr = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = gr(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ti(i);
-			return ni(_r, i.href, () => {
+			t = ti(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ii(i);
+			return ai(ni, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -973,12 +983,12 @@ var hr = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ei[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ri[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : hr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ei[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ei, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ri[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ei[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ri[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -993,24 +1003,24 @@ var hr = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ri = {
-	ar: () => W(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => W(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => W(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => W(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => W(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => W(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => W(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => W(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => W(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => W(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => W(() => import("./customer-zh.js"), [], import.meta.url)
-}, ii = ["en", ...Object.keys(ri)], G = function(e, t = {}) {
-	let n = R({
+}, oi = {
+	ar: () => V(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => V(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => V(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => V(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => V(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => V(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => V(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => V(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => V(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => V(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => V(() => import("./customer-zh.js"), [], import.meta.url)
+}, si = ["en", ...Object.keys(oi)], H = function(e, t = {}) {
+	let n = L({
 		code: "en",
 		texts: e
 	});
-	return dr.push(async (r) => {
+	return mr.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1026,25 +1036,25 @@ var hr = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? pr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? gr(o, i, r) : String(o), r, i);
 	};
-}(lr, ri), ai = [
+}(fr, oi), ci = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function oi(e) {
+function li(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: ai[t] ?? "byte",
+		unit: ci[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(U.value, r).format(n);
+	return new Intl.NumberFormat(B.value, r).format(n);
 }
 // src/i18n/errors.ts
-var si = {
+var ui = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1069,83 +1079,83 @@ var si = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, ci = ({ code: e, limit: t = 0 }) => G(e && si[e] || "refused.other", { size: oi(t) }), li = new Map();
-function ui(e, t) {
-	let n = `${U.value} ${e}`, r = li.get(n);
+}, di = ({ code: e, limit: t = 0 }) => H(e && ui[e] || "refused.other", { size: li(t) }), fi = new Map();
+function pi(e, t) {
+	let n = `${B.value} ${e}`, r = fi.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(U.value, t);
-	return li.set(n, i), i;
+	let i = new Intl.DateTimeFormat(B.value, t);
+	return fi.set(n, i), i;
 }
-var K = (e) => ui("time", {
+var U = (e) => pi("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), di = (e) => ui("full", {
+}).format(new Date(e)), mi = (e) => pi("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function fi(e, t) {
+function hi(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function pi(e, t = Date.now()) {
-	let n = fi(e, t);
+function gi(e, t = Date.now()) {
+	let n = hi(e, t);
 	if (n === 0 || n === 1) return function(e) {
-		let t = new Intl.RelativeTimeFormat(U.value, { numeric: "auto" }).format(e, "day");
-		return t.charAt(0).toLocaleUpperCase(U.value) + t.slice(1);
+		let t = new Intl.RelativeTimeFormat(B.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(B.value) + t.slice(1);
 	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return ui(r ? "day" : "year", r ? i : {
+	return pi(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/transport/base.ts
-var mi = import.meta.url, hi = new URL("..", mi);
-function gi() {
+var _i = import.meta.url, ea = new URL("..", _i);
+function W() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var _i = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ea = (e) => new Promise((t) => setTimeout(t, e)), ta = {
+var ta = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), na = (e) => new Promise((t) => setTimeout(t, e)), ra = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (ta.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (ra.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + ta.skew;
+		return Date.now() + ra.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - ta.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - ra.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function na(e) {
+function ia(e) {
 	"@babel/helpers - typeof";
-	return na = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return ia = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, na(e);
+	}, ia(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ra(e, t) {
-	if (na(e) != "object" || !e) return e;
+function aa(e, t) {
+	if (ia(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (na(r) != "object") return r;
+		if (ia(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function q(e, t, n) {
+function G(e, t, n) {
 	return (t = function(e) {
-		var t = ra(e, "string");
-		return na(t) == "symbol" ? t : t + "";
+		var t = aa(e, "string");
+		return ia(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1154,23 +1164,23 @@ function q(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var ia = (e) => e === 0 || e === 429 || e >= 500, aa = class extends Error {
+var oa = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), q(this, "status", void 0), q(this, "code", void 0), q(this, "details", void 0), q(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return ia(this.status);
+		return oa(this.status);
 	}
 };
-function oa(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, hi);
+function sa(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ea);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function sa(e, t = {}) {
+async function ca(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(oa(s, t), {
+		c = await fetch(sa(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1181,9 +1191,9 @@ async function sa(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new aa(0);
+		throw new K(0);
 	}
-	ta.sync(c.headers.get("Date"));
+	ra.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1192,36 +1202,36 @@ async function sa(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new aa(c.status, u, c.headers.get("Retry-After"));
+	throw new K(c.status, u, c.headers.get("Retry-After"));
 }
-var J = sa;
-async function ca(e, t = () => {}) {
+var q = ca;
+async function la(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof aa) || !e.retryable) throw e;
-		t(e), await ea(Math.max(e.retryAfterMs, _i(n)));
+		if (!(e instanceof K) || !e.retryable) throw e;
+		t(e), await na(Math.max(e.retryAfterMs, ta(n)));
 	}
 }
 // src/transport/socket.ts
-var la = {
+var ua = {
 	visible: 1500,
 	hidden: 25e3
-}, ua = {
+}, da = {
 	first: 2e3,
 	longest: 16e3
-}, da = {
+}, fa = {
 	after: 15e3,
 	longest: 3e3
-}, fa = class {
+}, pa = class {
 	constructor(e) {
-		q(this, "lastReceivedAt", 0), q(this, "options", void 0), q(this, "socket", null), q(this, "opened", !1), q(this, "stopped", !1), q(this, "attempt", 0), q(this, "lastActiveAt", Date.now()), q(this, "pingSentAt", 0), q(this, "pongTimeout", ua.first), q(this, "pingTimer", void 0), q(this, "connectTimer", void 0), q(this, "retryTimer", null), q(this, "wake", () => {
+		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", da.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > la[document.visibilityState] && this.probe();
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ua[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1238,7 +1248,7 @@ var la = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(ua.longest, this.pongTimeout * 2), this.drop());
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(da.longest, this.pongTimeout * 2), this.drop());
 		}, this.pongTimeout);
 	}
 	reconnect() {
@@ -1246,7 +1256,7 @@ var la = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), hi);
+		let e = new URL(this.options.path(), ea);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1254,7 +1264,7 @@ var la = {
 		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < ua.first && (this.pongTimeout = ua.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < da.first && (this.pongTimeout = da.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
@@ -1271,20 +1281,20 @@ var la = {
 		return this.options.busy?.() ?? !1;
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > da.after ? Math.random() * da.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > fa.after ? Math.random() * fa.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), _i(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ta(this.attempt) + this.idleDelay()));
 	}
-}, pa = 3e3, ma = (e) => `${e.seq} ${e.at} ${e.type}`, ha = 0;
-function ga() {
-	return ha = Math.max(ha + 1, Date.now() * 1e3);
+}, ma = 3e3, ha = (e) => `${e.seq} ${e.at} ${e.type}`, ga = 0;
+function _a() {
+	return ga = Math.max(ga + 1, Date.now() * 1e3);
 }
-var _a = class {
+var eo = class {
 	constructor(e) {
-		q(this, "seq", 0), q(this, "outbox", void 0), q(this, "live", !1), q(this, "options", void 0), q(this, "knownSeq", void 0), q(this, "inFlight", null), q(this, "fingerprints", new Map()), q(this, "unverified", !1), q(this, "verifyFailed", !1), q(this, "verifyTimer", void 0), q(this, "slowTimer", void 0), this.options = e;
+		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1295,22 +1305,22 @@ var _a = class {
 		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ma(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ha(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, ma(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, ha(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? gi()
+			id: e.id ?? W()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: ga(),
+			n: _a(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1320,7 +1330,7 @@ var _a = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, pa), this.sendNext();
+		}, ma), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1339,7 +1349,7 @@ var _a = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		ia(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		oa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	rewind() {
 		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1372,7 +1382,7 @@ var _a = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function eo(e, t) {
+function to(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1381,18 +1391,18 @@ function eo(e, t) {
 	return !0;
 }
 // src/transport/customer.ts
-var to = {
+var no = {
 	send: "POST /v1/sessions/{session}/messages",
 	notice: "POST /v1/sessions/{session}/notices",
 	typing: "POST /v1/sessions/{session}/typing",
 	data: "POST /v1/sessions/{session}/data",
 	leave: "POST /v1/sessions/{session}/leave",
 	close: "POST /v1/sessions/{session}/close"
-}, no = class {
+}, ro = class {
 	constructor(e) {
-		q(this, "options", void 0), q(this, "socket", void 0), q(this, "polling", !1), q(this, "stopped", !1);
+		G(this, "options", void 0), G(this, "socket", void 0), G(this, "polling", !1), G(this, "stopped", !1);
 		let { thread: t, onState: n, onEnd: r } = e;
-		this.options = e, this.socket = new fa({
+		this.options = e, this.socket = new pa({
 			path: () => `v1/sessions/${e.session}/ws?from=${t.resume()}`,
 			token: e.token,
 			onFrame: (e) => this.receive(e),
@@ -1423,10 +1433,10 @@ var to = {
 		this.polling ? this.post(e) : this.socket.send(e);
 	}
 	receive(e) {
-		e.typing ? this.options.onTyping(e.typing) : eo(this.options.thread, e);
+		e.typing ? this.options.onTyping(e.typing) : to(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return ea(3e4).then(() => !0);
+		if (this.polling) return na(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1436,7 +1446,7 @@ var to = {
 		return this.poll(), !0;
 	}
 	stopIfFatal(e) {
-		return !(e instanceof aa) || ![
+		return !(e instanceof K) || ![
 			401,
 			403,
 			404,
@@ -1448,7 +1458,7 @@ var to = {
 			from: n.seq,
 			wait: e,
 			limit: 500
-		}, a = await J("GET /v1/sessions/{session}/events", {
+		}, a = await q("GET /v1/sessions/{session}/events", {
 			token: r,
 			path: { session: t },
 			query: i,
@@ -1466,7 +1476,7 @@ var to = {
 				await this.fetch(20), e = 0;
 			} catch (n) {
 				if (this.stopIfFatal(n)) return;
-				e += 1, t("reconnecting"), await ea(_i(e));
+				e += 1, t("reconnecting"), await na(ta(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1474,7 +1484,7 @@ var to = {
 	async post({ op: e, ...t }) {
 		let { session: n, thread: r, token: i } = this.options, { id: a } = t;
 		try {
-			let o = await sa(to[e] ?? "", {
+			let o = await ca(no[e] ?? "", {
 				token: i,
 				path: { session: n },
 				body: t
@@ -1484,7 +1494,7 @@ var to = {
 				id: a
 			});
 		} catch (e) {
-			if (!a || !(e instanceof aa)) return;
+			if (!a || !(e instanceof K)) return;
 			let { status: t, code: n, message: i, retryAfterMs: o } = e;
 			r.reject({
 				...e.details,
@@ -1498,7 +1508,7 @@ var to = {
 	}
 };
 // src/transport/store.ts
-function ro() {
+function io() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1510,14 +1520,14 @@ function ro() {
 		}
 	};
 }
-var io = class {
+var ao = class {
 	constructor(e, t) {
-		q(this, "prefix", void 0), q(this, "area", void 0), this.prefix = t;
+		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = ro();
+			n = io();
 		}
 		this.area = n;
 	}
@@ -1539,36 +1549,36 @@ var io = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, ao = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function oo(e) {
+}, oo = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function so(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function so(e, t) {
-	let [n, r] = [oo(e), oo(t)].sort((e, t) => t - e);
+function co(e, t) {
+	let [n, r] = [so(e), so(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var co = [
+var lo = [
 	255,
 	255,
 	255
-], lo = [
+], uo = [
 	0,
 	0,
 	0
-], uo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function fo(e, t) {
-	let n = oo(t) > .4 ? lo : co;
+], fo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function po(e, t) {
+	let n = so(t) > .4 ? uo : lo;
 	for (let r = 0; r < 1; r += .04) {
-		let i = uo(e, n, r);
-		if (so(i, t) >= 4.6) return i;
+		let i = fo(e, n, r);
+		if (co(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function po(e, t) {
+function mo(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1578,28 +1588,39 @@ function po(e, t) {
 		31,
 		41,
 		44
-	] : co, i = fo(n, r), a = fo(n, co), o = so(i, co) >= 4.5 ? co : lo;
+	] : lo, i = po(n, r), a = po(n, lo), o = co(i, lo) >= 4.5 ? lo : uo;
 	return {
-		"--accent": ao(i),
-		"--on-accent": ao(o),
-		"--call": ao(a),
-		"--on-call": ao(co),
-		"--mine": ao(uo(n, r, .84))
+		"--accent": oo(i),
+		"--on-accent": oo(o),
+		"--call": oo(a),
+		"--on-call": oo(lo),
+		"--mine": oo(fo(n, r, .84))
 	};
 }
 // src/chat/asked.ts
-var mo = new URLSearchParams(location.search), ho = new URLSearchParams(location.hash.slice(1)), go = ho.get("invitation"), _o = ho.get("session"), Y = {
-	service: mo.get("service") || "support",
-	title: mo.get("title") ?? "",
-	language: mo.get("language") ?? "",
-	accent: mo.get("accent") ?? "",
-	theme: mo.get("theme") ?? "",
-	invited: go && _o ? {
-		invitation: go,
-		session: _o
-	} : null
-}, es = window.parent !== window, ts = Symbol.for("pv"), ns = 0;
-function X(t, n, r, i, a, o) {
+var ho = new URLSearchParams(location.search), go = new URLSearchParams(location.hash.slice(1)), _o = go.get("invitation"), es = go.get("session");
+function ts(e) {
+	let t = go.get(e);
+	return es && t ? {
+		session: es,
+		token: t
+	} : null;
+}
+var J = {
+	service: ho.get("service") || "support",
+	title: ho.get("title") ?? "",
+	language: ho.get("language") ?? "",
+	accent: ho.get("accent") ?? "",
+	theme: ho.get("theme") ?? "",
+	invited: _o && es ? {
+		invitation: _o,
+		session: es
+	} : null,
+	resume: ts("resume"),
+	unsubscribe: ts("unsubscribe"),
+	notify: go.has("notify")
+}, ns = window.parent !== window, rs = Symbol.for("pv"), is = 0;
+function Y(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
 	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
@@ -1613,39 +1634,39 @@ function X(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ts,
-		__v: --ns,
+		constructor: rs,
+		__v: --is,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/icons.tsx
-var Z = (e) => ({ size: t, mirror: n, class: r }) => X("svg", {
+var X = (e) => ({ size: t, mirror: n, class: r }) => Y("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), rs = Z(() => X("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), is = Z(() => X("path", {
+}), as = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), os = X(() => Y(x, { children: [Y("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Y("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), ss = X(() => Y("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), as = Z(() => X("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), os = Z(() => X("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ss = Z(() => X("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), cs = Z(() => X(x, { children: [X("circle", {
+})), cs = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ls = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), us = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ds = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), X("path", { d: "M8 4.8V8l2.2 1.4" })] })), ls = Z(() => X("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), us = Z(() => X("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ds = Z(() => X(x, { children: [X("circle", {
+}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), fs = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ps = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ms = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), X("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), fs = Z(() => X("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ps = Z(() => X("path", { d: "M4 4l8 8M12 4l-8 8" })), ms = Z(() => X("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), hs = Z(() => X("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), gs = Z(() => X(x, { children: [X("rect", {
+}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), hs = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), gs = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), _s = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), ec = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), tc = X(() => Y(x, { children: [Y("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), X("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), _s = Z(() => X("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ec = Z(() => X("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), nc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), rc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
-function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1656,57 +1677,57 @@ function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		"aria-label": i,
 		title: i
 	} : {};
-	return X("button", {
+	return Y("button", {
 		type: "button",
 		class: `button ${c}`,
 		...l,
 		...s,
-		children: [r && X(r, {}), a]
+		children: [r && Y(r, {}), a]
 	});
 }
-function tc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = at(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function ic({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = ot(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
 		"aria-invalid": n ? !0 : void 0
 	};
-	return X("div", {
+	return Y("div", {
 		class: "labelled",
 		children: [
-			X("label", {
+			Y("label", {
 				class: "label",
 				for: u,
 				children: [
 					e,
 					" ",
-					t && X("span", {
+					t && Y("span", {
 						class: "soft",
 						children: t
 					})
 				]
 			}),
-			i ? X("select", {
+			i ? Y("select", {
 				...f,
 				...c,
-				children: [a !== void 0 && X("option", {
+				children: [a !== void 0 && Y("option", {
 					value: "",
 					children: a
-				}), i.map((e) => X("option", {
+				}), i.map((e) => Y("option", {
 					value: e.value,
 					children: e.label
 				}, e.value))]
-			}) : r ? X("textarea", {
+			}) : r ? Y("textarea", {
 				rows: r,
 				dir: "auto",
 				...f,
 				...c
-			}) : X("input", {
+			}) : Y("input", {
 				dir: "auto",
 				...f,
 				...c
 			}),
-			n && X("p", {
+			n && Y("p", {
 				class: "trouble",
 				id: d,
 				children: n
@@ -1714,22 +1735,22 @@ function tc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function nc({ name: e, highlighted: t, icon: n, class: r }) {
+function ac({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return X("span", {
+	return Y("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
 		"aria-hidden": "true",
-		children: n ? X(n, {}) : i
+		children: n ? Y(n, {}) : i
 	});
 }
 // src/conversation/composer/typing.ts
-var rc = 1e3, ic = 5e3, ac = class {
+var oc = 1e3, sc = 5e3, cc = class {
 	constructor(e) {
-		q(this, "notify", void 0), q(this, "sentAt", -1e3), q(this, "isOn", !1), q(this, "idleTimer", void 0), q(this, "sendTimer", void 0), this.notify = e;
+		G(this, "notify", void 0), G(this, "sentAt", -1e3), G(this, "isOn", !1), G(this, "idleTimer", void 0), G(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), ic), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + rc - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), sc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + oc - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1737,20 +1758,20 @@ var rc = 1e3, ic = 5e3, ac = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, oc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function sc(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
+}, lc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function uc(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = N(null), l = N(r);
 	l.current = r;
-	let u = it(() => new ac((e, t) => l.current?.(e, t)), []), d = t.value;
-	rt(() => {
+	let u = at(() => new cc((e, t) => l.current?.(e, t)), []), d = t.value;
+	it(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), oc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), lc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), M(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
 	};
-	return X("form", {
+	return Y("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
@@ -1758,14 +1779,14 @@ function sc(e) {
 		},
 		children: [
 			a,
-			X("textarea", {
+			Y("textarea", {
 				ref: c,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				dir: "auto",
-				"aria-label": e.label ?? G("write.label"),
-				placeholder: e.hint ?? G("write.hint"),
+				"aria-label": e.label ?? H("write.label"),
+				placeholder: e.hint ?? H("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1779,45 +1800,45 @@ function sc(e) {
 					i?.(e) || e.key !== "Enter" || e.shiftKey || e.isComposing || e.keyCode === 229 || (e.preventDefault(), f());
 				}
 			}),
-			o ?? X(Q, {
+			o ?? Y(Z, {
 				type: "submit",
 				primary: !0,
-				iconLabel: G("write.send"),
-				icon: hs,
+				iconLabel: H("write.send"),
+				icon: ec,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var cc = new Map(), lc = new io("sessionStorage", "holdfast.tab.");
-function uc(e, t) {
-	let n = e.prefix + t, r = cc.get(n);
+var dc = new Map(), fc = new ao("sessionStorage", "holdfast.tab.");
+function pc(e, t) {
+	let n = e.prefix + t, r = dc.get(n);
 	if (r) return r;
-	let i = R(lc.get(n) ?? e.get(t) ?? "");
-	return B(() => {
-		lc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), cc.set(n, i), i;
+	let i = L(fc.get(n) ?? e.get(t) ?? "");
+	return R(() => {
+		fc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), dc.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function dc({ type: e, items: t }) {
+function mc({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function fc(e, { picked: t = [], values: n = {} }) {
-	let r = dc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function hc(e, { picked: t = [], values: n = {} }) {
+	let r = mc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function pc(e, { items: t }) {
+function gc(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function mc(e, t) {
+function _c(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1826,13 +1847,13 @@ function mc(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var hc = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, gc = String.raw`\p{sc=Latin}\d`, _c = `[${gc}-]{1,63}`, el = String.raw`[${gc}][${gc}._%+'-]{0,63}@(?:${_c}\.){1,8}\p{sc=Latin}{2,24}`, tl = RegExp(`(${hc})|${el}`, "giu"), nl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, rl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${nl}`, "iu"), il = 200, al = {
+var el = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, tl = String.raw`\p{sc=Latin}\d`, nl = `[${tl}-]{1,63}`, rl = String.raw`[${tl}][${tl}._%+'-]{0,63}@(?:${nl}\.){1,8}\p{sc=Latin}{2,24}`, il = RegExp(`(${el})|${rl}`, "giu"), al = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ol = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${al}`, "iu"), sl = 200, cl = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function ol(e) {
-	let t = rl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function ll(e) {
+	let t = ol.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1840,12 +1861,12 @@ function ol(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : al[r] && i.pop()?.bracket !== al[r] && (n = t);
+		}) : cl[r] && i.pop()?.bracket !== cl[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function sl(e) {
+function ul(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1857,42 +1878,42 @@ function sl(e) {
 		return null;
 	}
 }
-var cl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ll = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, ul = (e) => new URL(sl(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function dl(e, t) {
+var dl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, fl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, pl = (e) => new URL(ul(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function ml(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(el, "gu"))?.some((e) => e !== o)) return !0;
-	let s = ul(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && fl(a).some((e) => typeof e != "string" && ul(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(cl) ?? []).some((e) => !ll.test(e) && !`.${s}`.endsWith(`.${ul(`https://${e}`)}`));
+	if (i && a.match(new RegExp(rl, "gu"))?.some((e) => e !== o)) return !0;
+	let s = pl(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && hl(a).some((e) => typeof e != "string" && pl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(dl) ?? []).some((e) => !fl.test(e) && !`.${s}`.endsWith(`.${pl(`https://${e}`)}`));
 }
-function fl(e) {
+function hl(e) {
 	let t = [], n = 0;
-	tl.lastIndex = 0;
-	for (let r = 0; r < il; r += 1) {
-		let r = tl.exec(e);
+	il.lastIndex = 0;
+	for (let r = 0; r < sl; r += 1) {
+		let r = il.exec(e);
 		if (!r) break;
-		let i = r[1] ? ol(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : sl(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? ll(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : ul(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, tl.lastIndex = n);
+		}), n = r.index + i.length, il.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var pl = R(null), ml = 8, hl;
-async function gl() {
-	for (let e = 0; e < ml && !pl.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, hi).href;
+var gl = L(null), _l = 8, eu;
+async function tu() {
+	for (let e = 0; e < _l && !gl.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ea).href;
 		try {
-			pl.value = await import(t);
+			gl.value = await import(t);
 		} catch {
-			await ea(_i(e));
+			await na(ta(e));
 		}
 	}
-	hl = void 0;
+	eu = void 0;
 }
-function _l({ href: e, dir: t, children: n }) {
-	return X("a", {
+function nu({ href: e, dir: t, children: n }) {
+	return Y("a", {
 		href: e,
 		title: e,
 		dir: t,
@@ -1901,172 +1922,172 @@ function _l({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function eu({ text: e }) {
-	return X(x, { children: it(() => fl(e), [e]).map((e, t) => typeof e == "string" ? e : X(_l, {
+function ru({ text: e }) {
+	return Y(x, { children: at(() => hl(e), [e]).map((e, t) => typeof e == "string" ? e : Y(nu, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function tu(e, t = !1) {
-	if (typeof e == "string") return t ? e : X(eu, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? sl(e.href ?? "") : null;
-	if (n === "hr") return X("hr", {});
-	if (a && dl(ru(e), a)) {
-		let t = X(_l, {
+function iu(e, t = !1) {
+	if (typeof e == "string") return t ? e : Y(ru, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? ul(e.href ?? "") : null;
+	if (n === "hr") return Y("hr", {});
+	if (a && ml(ou(e), a)) {
+		let t = Y(nu, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			ru(e),
+			ou(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => tu(e, t || a !== null));
-	return a ? X(_l, {
+	let o = r.map((e) => iu(e, t || a !== null));
+	return a ? Y(nu, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === ru(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === ou(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function nu({ text: e, markdown: t }) {
-	let n = t ? pl.value?.parse : void 0;
-	return X("div", {
+function au({ text: e, markdown: t }) {
+	let n = t ? gl.value?.parse : void 0;
+	return Y("div", {
 		class: "text",
 		dir: "auto",
-		children: it(() => n?.(e)?.map((e) => tu(e)) ?? X(eu, { text: e }), [e, n])
+		children: at(() => n?.(e)?.map((e) => iu(e)) ?? Y(ru, { text: e }), [e, n])
 	});
 }
-var ru = (e) => typeof e == "string" ? e : e.children.map(ru).join("") + ([
+var ou = (e) => typeof e == "string" ? e : e.children.map(ou).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), iu = (e) => pl.value?.parse(e)?.map(ru).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), su = (e) => gl.value?.parse(e)?.map(ou).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function au({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = mc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => X("div", {
+function cu({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = _c(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && X("b", {
+		children: [t && Y("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return n ? a ? X("form", {
+	return n ? a ? Y("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && cu(() => n({ picked: t }))(e);
+			t.length && du(() => n({ picked: t }))(e);
 		},
-		children: [c((e) => X("label", {
+		children: [c((e) => Y("label", {
 			class: "reply",
-			children: [X("input", {
+			children: [Y("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), X(ou, { item: e })]
-		}, e.id)), X(Q, {
+			}), Y(lu, { item: e })]
+		}, e.id)), Y(Z, {
 			type: "submit",
 			primary: !0,
-			children: o || G("write.send")
+			children: o || H("write.send")
 		})]
-	}) : X("div", {
+	}) : Y("div", {
 		class: "rich",
-		children: c((e) => X("button", {
+		children: c((e) => Y("button", {
 			type: "button",
 			class: "reply",
-			onClick: cu(() => n({ picked: [e.id ?? ""] })),
-			children: [X(ou, { item: e }), X(ls, { mirror: !0 })]
+			onClick: du(() => n({ picked: [e.id ?? ""] })),
+			children: [Y(lu, { item: e }), Y(fs, { mirror: !0 })]
 		}, e.id))
-	}) : X(x, { children: c((e) => X(su, {
+	}) : Y(x, { children: c((e) => Y(uu, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var ou = ({ item: { title: e, text: t } }) => X("span", {
+var lu = ({ item: { title: e, text: t } }) => Y("span", {
 	class: "grow",
 	dir: "auto",
-	children: [X("b", { children: e }), t && X("span", {
+	children: [Y("b", { children: e }), t && Y("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function su({ item: e, isPicked: t }) {
-	return X("span", {
+function uu({ item: e, isPicked: t }) {
+	return Y("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && X(as, { size: "small" }), e.title]
+		children: [t && Y(cs, { size: "small" }), e.title]
 	});
 }
-var cu = (e) => ({ currentTarget: t }) => {
+var du = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function lu({ content: e, pictures: t }) {
-	return X("div", {
+function fu({ content: e, pictures: t }) {
+	return Y("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => X("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Y("div", {
 			class: "slide",
 			children: [
-				t && X(pu, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? X(fu, {
+				t && Y(gu, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Y(hu, {
 					url: a,
-					title: n || du(a)
-				}) : X(uu, {
+					title: n || mu(a)
+				}) : Y(pu, {
 					title: n,
 					file: o
 				}),
-				r && X("span", {
+				r && Y("span", {
 					class: "soft",
 					dir: "auto",
-					children: X(eu, { text: r })
+					children: Y(ru, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var uu = ({ title: e, file: t }) => X("span", {
+var pu = ({ title: e, file: t }) => Y("span", {
 	class: "row",
 	"data-file": t,
-	children: [X(_s, {}), X("b", {
+	children: [Y(nc, {}), Y("b", {
 		dir: "auto",
 		children: e
 	})]
-}), du = (e) => {
-	let t = sl(e);
+}), mu = (e) => {
+	let t = ul(e);
 	return t ? new URL(t).host : e;
 };
-function fu({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? X("a", {
+function hu({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? Y("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			X(ds, { size: "small" }),
-			X("span", {
+			Y(ms, { size: "small" }),
+			Y("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			X(ls, { mirror: !0 })
+			Y(fs, { mirror: !0 })
 		]
-	}) : X("span", {
+	}) : Y("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function pu({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : X("img", {
+function gu({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : Y("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -2077,34 +2098,34 @@ function pu({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var mu = {
+var _u = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, hu = {
+}, ed = {
 	email: "email",
 	phone: "tel"
-}, gu = ({ at: e = "", minutes: t }) => t ? `${K(e)} – ${K(Date.parse(e) + t * 6e4)}` : K(e), _u = {
-	quick_replies: au,
-	list: au,
+}, td = ({ at: e = "", minutes: t }) => t ? `${U(e)} – ${U(Date.parse(e) + t * 6e4)}` : U(e), nd = {
+	quick_replies: cu,
+	list: cu,
 	time: function({ content: e, given: t, pick: n }) {
-		return X("div", {
+		return Y("div", {
 			class: "rich",
-			children: mc(e.items, ({ at: e = "" }) => pi(e)).map(([e, r]) => X("div", {
+			children: _c(e.items, ({ at: e = "" }) => gi(e)).map(([e, r]) => Y("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [X("b", {
+				children: [Y("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? X("button", {
+				}), r.map((e) => n ? Y("button", {
 					type: "button",
 					class: "reply",
-					title: di(e.at ?? ""),
-					onClick: cu(() => n({ picked: [e.id ?? ""] })),
-					children: gu(e)
-				}, e.id) : X(su, {
-					item: { title: gu(e) },
+					title: mi(e.at ?? ""),
+					onClick: du(() => n({ picked: [e.id ?? ""] })),
+					children: td(e)
+				}, e.id) : Y(uu, {
+					item: { title: td(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2113,30 +2134,30 @@ var mu = {
 	cards: 
 	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return X("ul", {
+		return Y("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => X("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Y("li", {
 				class: "slide",
 				children: [
-					r && X(pu, { url: a }),
-					X("b", {
+					r && Y(gu, { url: a }),
+					Y("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && X("span", {
+					i && Y("span", {
 						class: "soft",
 						dir: "auto",
-						children: X(eu, { text: i })
+						children: Y(ru, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? X(fu, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(hu, {
 						url: i,
 						title: r
-					}, r) : n ? X("button", {
+					}, r) : n ? Y("button", {
 						type: "button",
 						class: "reply",
-						onClick: cu(() => n({ picked: [e] })),
+						onClick: du(() => n({ picked: [e] })),
 						children: r
-					}, e) : X(su, {
+					}, e) : Y(uu, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2146,59 +2167,59 @@ var mu = {
 	},
 	form: function({ content: e, given: t, pick: n }) {
 		let { items: r, button: i } = e;
-		return n ? X("form", {
+		return n ? Y("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && cu(() => n({ values: r }))(e);
+				Object.keys(r).length && du(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(tc, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(ic, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : G("form.optional")),
+				hint: n ?? (i ? void 0 : H("form.optional")),
 				required: i,
-				type: mu[r] ?? "text",
+				type: _u[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: hu[r] ?? "on",
+				autocomplete: ed[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: G("form.choose")
-			}, e)), X(Q, {
+				emptyLabel: H("form.choose")
+			}, e)), Y(Z, {
 				type: "submit",
 				primary: !0,
-				children: i || G("write.send")
+				children: i || H("write.send")
 			})]
-		}) : X("dl", {
+		}) : Y("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => X("div", { children: [X("dt", {
+			children: r.map(({ id: e = "", title: n }) => Y("div", { children: [Y("dt", {
 				dir: "auto",
 				children: n
-			}), X("dd", {
+			}), Y("dd", {
 				dir: "auto",
 				children: t?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: lu,
-	media: lu
+	link: fu,
+	media: fu
 };
-function ed({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = _u[e.type];
-	return i ? X(i, {
+function rd({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = nd[e.type];
+	return i ? Y(i, {
 		content: e,
 		given: t,
 		pick: n,
 		pictures: r
 	}) : null;
 }
-function td({ event: e, model: t, customer: n }) {
+function id({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return X(ed, {
+	if (!n) return Y(rd, {
 		content: r,
 		given: o
 	});
@@ -2207,10 +2228,10 @@ function td({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : X(ed, {
+	].includes(r.type) ? null : Y(rd, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(fc(r, e), {
+		pick: s ? void 0 : (e) => n(hc(r, e), {
 			to: i,
 			...e
 		}),
@@ -2218,23 +2239,32 @@ function td({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function nd(e) {
+function ad(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-var rd = {
+function od(e) {
+	let t = new Map(e.map((e) => [e.seq, e]));
+	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
+		...n,
+		seq: n.of,
+		at: t.get(n.of)?.at ?? n.at
+	}));
+	return [...t.values()].sort((e, t) => e.seq - t.seq);
+}
+var sd = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, id = ({ kind: e }) => rd[e] ?? !0;
+}, cd = ({ kind: e }) => sd[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function ad({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
-	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
+function ld({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = N(null), a = !!r?.limits.value?.allowed, o = N(t);
+	return o.current = t, M(() => void r?.loadLimits(), [r]), M(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return sd(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : X(x, { children: [X("input", {
+		if (r && e && a) return dd(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
 		ref: i,
 		type: "file",
 		hidden: !0,
@@ -2243,20 +2273,20 @@ function ad({ model: e, audience: t = "all", low: n = !1 }) {
 		onChange: ({ currentTarget: e }) => {
 			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), X(Q, {
+	}), Y(Z, {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: G("file.send"),
-		icon: us,
+		iconLabel: H("file.send"),
+		icon: ps,
 		onClick: () => i.current?.click()
 	})] });
 }
-var od = (e) => [...e?.files ?? []];
-function sd(e, t) {
+var ud = (e) => [...e?.files ?? []];
+function dd(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = od(e.clipboardData);
+		let n = ud(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2264,86 +2294,86 @@ function sd(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = od(e.dataTransfer);
+		let n = ud(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var cd = [
+var fd = [
 	410,
 	413,
 	415,
 	422
 ];
-function ld({ model: e }) {
+function pd({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? X("div", {
+	return t?.uploads.value.length ? Y("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": G("file.pending"),
-		children: t.uploads.value.map((t) => X(ud, {
+		"aria-label": H("file.pending"),
+		children: t.uploads.value.map((t) => Y(md, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function ud({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = fr(t.name), s = () => a.files?.cancel(e);
-	return X("div", {
+function md({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = hr(t.name), s = () => a.files?.cancel(e);
+	return Y("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [X("div", {
+		children: [Y("div", {
 			class: "what file",
 			children: [
-				X(_s, { size: "large" }),
-				X("span", {
+				Y(nc, { size: "large" }),
+				Y("span", {
 					class: "cut grow",
 					dir: "auto",
 					children: t.name
 				}),
-				!i && X(Q, {
+				!i && Y(Z, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: G("file.cancel", { file: o }),
-					icon: ps,
+					iconLabel: H("file.cancel", { file: o }),
+					icon: gs,
 					onClick: s
 				}),
-				!i && X("progress", {
+				!i && Y("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": G("file.progress", { file: o })
+					"aria-label": H("file.progress", { file: o })
 				})
 			]
-		}), i ? X("div", {
+		}), i ? Y("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				X("p", { children: ci(i) }),
-				!cd.includes(i.status ?? 0) && X(Q, {
+				Y("p", { children: di(i) }),
+				!fd.includes(i.status ?? 0) && Y(Z, {
 					onClick: () => a.files?.retry(e),
-					children: G("file.again")
+					children: H("file.again")
 				}),
-				X(Q, {
+				Y(Z, {
 					bare: !0,
 					onClick: s,
-					children: G("talk.throwAway")
+					children: H("talk.throwAway")
 				})
 			]
-		}) : X("span", {
+		}) : Y("span", {
 			class: "at",
-			children: t.size > 0 && G("file.sent", {
-				sent: oi(n),
-				all: oi(t.size)
+			children: t.size > 0 && H("file.sent", {
+				sent: li(n),
+				all: li(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/files/files.ts
-var dd = 4, fd = 24e4, pd = sa, md = class {
+var hd = 4, gd = 24e4, _d = ca, ef = class {
 	constructor(e, t, n = "") {
-		q(this, "uploads", R([])), q(this, "limits", R(null)), q(this, "through", void 0), q(this, "session", void 0), q(this, "token", void 0), q(this, "links", new Map()), q(this, "current", null), q(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		G(this, "uploads", L([])), G(this, "limits", L(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2351,11 +2381,11 @@ var dd = 4, fd = 24e4, pd = sa, md = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await pd("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await _d("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: gi(),
+			id: W(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2369,7 +2399,7 @@ var dd = 4, fd = 24e4, pd = sa, md = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: gi(),
+			id: W(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2382,14 +2412,14 @@ var dd = 4, fd = 24e4, pd = sa, md = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: gi(),
+			id: W(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = pd("GET /v1/sessions/{session}/files/{seq}", {
+		let r = _d("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2398,15 +2428,15 @@ var dd = 4, fd = 24e4, pd = sa, md = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), hi).href
+			url: new URL(e.url.slice(1), ea).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + fd
+			until: Date.now() + gd
 		}), r;
 	}
 	remove(e) {
-		return pd("DELETE /v1/sessions/{session}/files/{seq}", {
+		return _d("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2423,11 +2453,11 @@ var dd = 4, fd = 24e4, pd = sa, md = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= dd && !!n?.status;
-				n && ia(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hd && !!n?.status;
+				n && oa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ea(Math.max(n.retry_ms ?? 0, _i(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await na(Math.max(n.retry_ms ?? 0, ta(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2438,14 +2468,14 @@ var dd = 4, fd = 24e4, pd = sa, md = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, hi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ea)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...hd(t),
+					...tf(t),
 					status: e
 				});
 			}, this.current = {
@@ -2455,7 +2485,7 @@ var dd = 4, fd = 24e4, pd = sa, md = class {
 		});
 	}
 };
-function hd(e) {
+function tf(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2463,11 +2493,11 @@ function hd(e) {
 	}
 }
 // src/conversation/model.ts
-var gd = 30, _d = 8e3, ef = 9e5, tf = class {
+var nf = 30, rf = 8e3, af = 9e5, of = class {
 	constructor(e) {
-		q(this, "session", void 0), q(this, "thread", void 0), q(this, "events", R([])), q(this, "parties", R(new Map())), q(this, "outbox", R([])), q(this, "typists", R(new Map())), q(this, "answers", R(new Map())), q(this, "originals", R(new Map())), q(this, "read", R(0)), q(this, "files", void 0), q(this, "options", void 0), q(this, "mine", new Set()), q(this, "eventList", []), q(this, "partyMap", new Map()), q(this, "answerMap", new Map()), q(this, "readUpTo", 0), q(this, "flushedAt", -30), q(this, "flushTimer", void 0), q(this, "typingTimers", new Map()), q(this, "originalTimers", new Map()), q(this, "markedRead", 0);
+		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", L([])), G(this, "parties", L(new Map())), G(this, "outbox", L([])), G(this, "typists", L(new Map())), G(this, "answers", L(new Map())), G(this, "originals", L(new Map())), G(this, "read", L(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "originalTimers", new Map()), G(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new md(t, e.token, e.through) : null, this.thread = new _a({
+		this.options = e, this.session = t, this.files = e.token ? new ef(t, e.token, e.through) : null, this.thread = new eo({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2481,7 +2511,7 @@ var gd = 30, _d = 8e3, ef = 9e5, tf = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || eo(this.thread, e);
+		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || to(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2505,17 +2535,17 @@ var gd = 30, _d = 8e3, ef = 9e5, tf = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), _d))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), rf))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), ef);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), af);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => nd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => ad(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2535,7 +2565,7 @@ var gd = 30, _d = 8e3, ef = 9e5, tf = class {
 		this.thread.dispose();
 	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), nd(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), ad(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2556,45 +2586,45 @@ var gd = 30, _d = 8e3, ef = 9e5, tf = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= gd ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), gd - e);
+		e >= nf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), nf - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), gt(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), _t(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function nf({ model: e, onEdit: t, explain: n = ci, describeWrite: r = () => "", actions: i, id: a }) {
+function sf({ model: e, onEdit: t, explain: n = di, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return X("div", {
+	return Y("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": G("talk.pending"),
+		"aria-label": H("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return X("div", {
+			return Y("div", {
 				class: `message mine last ${a.state}`,
 				"data-id": a.frame.id,
 				children: [
-					X("div", {
+					Y("div", {
 						class: "what",
 						...s ? { tabIndex: 0 } : {},
-						children: X("p", {
+						children: Y("p", {
 							class: "text",
 							dir: "auto",
-							children: X(eu, { text: a.frame.content ? pc(o, a.frame.content) : o })
+							children: Y(ru, { text: a.frame.content ? gc(o, a.frame.content) : o })
 						})
 					}),
-					s ? X(rf, {
+					s ? Y(cf, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
-					}) : X("span", {
+					}) : Y("span", {
 						class: "at state",
-						children: [X(cs, { size: "small" }), G("talk.sending")]
+						children: [Y(ds, { size: "small" }), H("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2602,80 +2632,81 @@ function nf({ model: e, onEdit: t, explain: n = ci, describeWrite: r = () => "",
 		})
 	});
 }
-function rf({ entry: e, reason: t, model: n, onEdit: r }) {
-	return X("div", {
+function cf({ entry: e, reason: t, model: n, onEdit: r }) {
+	return Y("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			X("p", { children: t }),
-			e.frame.text !== void 0 && X(Q, {
+			Y("p", { children: t }),
+			e.frame.text !== void 0 && Y(Z, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: G("talk.takeBack")
+				children: H("talk.takeBack")
 			}),
-			X(Q, {
+			Y(Z, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: G("talk.throwAway")
+				children: H("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var af = {
+var lf = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function of(e) {
-	return fr(e?.nick || G("talk.someone"));
+function uf(e) {
+	return hr(e?.nick || H("talk.someone"));
 }
-var sf = (e, t) => {
+var df = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : G(e, { name: of(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : H(e, { name: uf(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return G(af[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? G("talk.renamed", { name: fr(e.nick) }) : e.kind === "file" ? G("talk.file", {
-			name: of(t.party(e.by)),
-			file: fr(e.name)
+		case "message_deleted": return H("talk.retracted");
+		case "closed": return H(lf[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? H("talk.renamed", { name: hr(e.nick) }) : e.kind === "file" ? H("talk.file", {
+			name: uf(t.party(e.by)),
+			file: hr(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function cf({ model: e }) {
-	return X("div", {
+function ff({ model: e }) {
+	return Y("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
-			return X("div", {
+			return Y("div", {
 				class: "message theirs last",
-				children: [X(nc, {
+				children: [Y(ac, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
-				}), X("div", {
+				}), Y("div", {
 					class: "what",
-					children: [X("span", {
+					children: [Y("span", {
 						class: "unseen",
-						children: G("talk.typing", { name: of(r) })
-					}), n ? X("span", {
+						children: H("talk.typing", { name: uf(r) })
+					}), n ? Y("span", {
 						class: "preview",
 						dir: "auto",
 						children: n
-					}) : X("span", {
+					}) : Y("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							X("i", {}),
-							X("i", {}),
-							X("i", {})
+							Y("i", {}),
+							Y("i", {}),
+							Y("i", {})
 						]
 					})]
 				})]
@@ -2684,99 +2715,99 @@ function cf({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function lf({ label: e, by: t, model: n }) {
-	return e ? X("p", {
+function pf({ label: e, by: t, model: n }) {
+	return e ? Y("p", {
 		class: "author",
 		children: e
-	}) : X("span", {
+	}) : Y("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? G("talk.you") : of(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? H("talk.you") : uf(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var uf = [
+var mf = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function df({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
-	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = H(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = z(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = uf.includes(c) && !!t.files && !p.value;
-	return X("div", {
+	}, () => p.value = !0), h = mf.includes(c) && !!t.files && !p.value;
+	return Y("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
 		"data-id": e.id,
 		children: [
-			r && X(os, {}),
-			!r && !f && X(nc, {
+			r && Y(ls, {}),
+			!r && !f && Y(ac, {
 				name: t.party(u)?.nick ?? "",
 				highlighted: !0
 			}),
-			X("div", {
+			Y("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? X("b", { children: r }) : X(lf, {
+					r ? Y("b", { children: r }) : Y(pf, {
 						label: i,
 						by: u,
 						model: t
 					}),
-					n ? X("p", {
+					n ? Y("p", {
 						class: "soft",
-						children: G("file.gone", { file: fr(o) })
-					}) : h ? X(ff, {
+						children: H("file.gone", { file: hr(o) })
+					}) : h ? Y(gf, {
 						seq: l,
 						name: o,
 						model: t,
 						onError: () => p.value = !0
-					}) : X("button", {
+					}) : Y("button", {
 						type: "button",
 						class: "open",
 						onClick: m,
 						disabled: !t.files,
 						children: [
-							X(_s, { size: "large" }),
-							X("span", {
+							Y(nc, { size: "large" }),
+							Y("span", {
 								class: "cut",
 								dir: "auto",
 								children: o
 							}),
-							X("span", {
+							Y("span", {
 								class: "soft",
-								children: oi(s)
+								children: li(s)
 							}),
-							t.files && X(fs, {}),
-							t.files && X("span", {
+							t.files && Y(hs, {}),
+							t.files && Y("span", {
 								class: "unseen",
-								children: G("file.save")
+								children: H("file.save")
 							})
 						]
 					}),
-					p.value && !n && X("p", {
+					p.value && !n && Y("p", {
 						class: "trouble",
-						children: G("file.trouble")
+						children: H("file.trouble")
 					})
 				]
 			}),
-			X("span", {
+			Y("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && X(pf, {
+				children: [!n && t.files?.through === "" && (f || a) && Y(_f, {
 					seq: l,
 					name: o,
 					model: t
-				}), X("time", {
+				}), Y("time", {
 					dateTime: d,
-					title: di(d),
-					children: K(d)
+					title: mi(d),
+					children: U(d)
 				})]
 			})
 		]
 	});
 }
-function ff({ seq: e, name: t, model: n, onError: r }) {
-	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	N(() => void o(!1), [e]);
+function gf({ seq: e, name: t, model: n, onError: r }) {
+	let i = z(""), a = z(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	M(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
@@ -2785,7 +2816,7 @@ function ff({ seq: e, name: t, model: n, onError: r }) {
 			i?.close(), r();
 		});
 	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return X("a", {
+	return Y("a", {
 		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
@@ -2793,8 +2824,8 @@ function ff({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": G("file.open", { file: fr(t) }),
-		children: X("img", {
+		"aria-label": H("file.open", { file: hr(t) }),
+		children: Y("img", {
 			src: i.value || void 0,
 			alt: t,
 			onLoad: () => a.value = 0,
@@ -2804,146 +2835,146 @@ function ff({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function pf({ seq: e, name: t, model: n }) {
-	let r = H(!1), i = () => {
+function _f({ seq: e, name: t, model: n }) {
+	let r = z(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
-	return r.value ? X(Q, {
+	return r.value ? Y(Z, {
 		small: !0,
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: G("file.sure")
-	}) : X(Q, {
+		children: H("file.sure")
+	}) : Y(Z, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: G("file.remove", { file: fr(t) }),
-		icon: ps,
+		iconLabel: H("file.remove", { file: hr(t) }),
+		icon: gs,
 		onClick: i
 	});
 }
 // src/conversation/timeline/Day.tsx
-var mf = R(Date.now());
+var ep = L(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(mf.value).getDate() && (mf.value = Date.now());
+	new Date().getDate() !== new Date(ep.value).getDate() && (ep.value = Date.now());
 }, 3e4);
-function hf({ at: e }) {
-	return X("p", {
+function tp({ at: e }) {
+	return Y("p", {
 		class: "day",
-		children: pi(e, mf.value)
+		children: gi(e, ep.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function gf({ event: e, model: t, original: n, shown: r = e.text }) {
+function np({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return X(x, { children: [X(nu, {
+	return Y(x, { children: [Y(au, {
 		text: i ? i.text : r,
 		markdown: o
-	}), i && X("p", {
+	}), i && Y("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var _f = ({ at: e }) => X("time", {
+var rp = ({ at: e }) => Y("time", {
 	dateTime: e,
-	title: di(e),
-	children: K(e)
+	title: mi(e),
+	children: U(e)
 });
-function ep({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function ip({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return X(np, {
+	if (r !== null) return Y(op, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && X(td, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(id, {
 		event: o,
 		model: t,
 		customer: n
 	}), f = !l || l.role === "bot" || l.role === "flow";
-	return X("div", {
+	return Y("div", {
 		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? X(nc, {
+			!s && (c ? Y(ac, {
 				name: l?.nick ?? "",
 				highlighted: !f,
-				...f ? { icon: gs } : {}
-			}) : X("span", { class: "face none" })),
-			X("div", {
+				...f ? { icon: tc } : {}
+			}) : Y("span", { class: "face none" })),
+			Y("div", {
 				class: "what",
 				children: [
-					X(lf, {
+					Y(pf, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					X(gf, {
+					Y(np, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? pc(o.text, u) : o.text
+						shown: u ? gc(o.text, u) : o.text
 					}),
 					!n && d
 				]
 			}),
 			n && d,
-			X("span", {
+			Y("span", {
 				class: "at",
-				children: [s && X(tp, {
+				children: [s && Y(ap, {
 					seq: o.seq,
 					model: t
-				}), X(_f, { at: o.at })]
+				}), Y(rp, { at: o.at })]
 			})
 		]
 	});
 }
-function tp({ seq: e, model: t }) {
+function ap({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return X(x, { children: [X(n ? ss : as, { size: "small" }), X("span", {
+	return Y(x, { children: [Y(n ? us : cs, { size: "small" }), Y("span", {
 		class: "mark",
-		children: G(n ? "talk.read" : "talk.sent")
+		children: H(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function np({ event: e, to: t, ...n }) {
-	return X("div", {
+function op({ event: e, to: t, ...n }) {
+	return Y("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			X(os, {}),
-			X("div", {
+			Y(ls, {}),
+			Y("div", {
 				class: "what",
-				children: [X("b", { children: t }), X(gf, {
+				children: [Y("b", { children: t }), Y(np, {
 					event: e,
 					...n
 				})]
 			}),
-			X("span", {
+			Y("span", {
 				class: "at",
-				children: X(_f, { at: e.at })
+				children: Y(rp, { at: e.at })
 			})
 		]
 	});
 }
-function rp({ event: e, model: t }) {
+function sp({ event: e, model: t }) {
 	let { url: n } = e;
-	return X("p", {
+	return Y("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			G("talk.shared", { name: t.isMine(e.by) ? G("talk.you") : of(t.parties.value.get(e.by ?? 0)) }),
+			H("talk.shared", { name: t.isMine(e.by) ? H("talk.you") : uf(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? X("a", {
+			/^https?:\/\//i.test(n) ? Y("a", {
 				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
 				children: n
-			}) : X("span", {
+			}) : Y("span", {
 				dir: "auto",
 				children: n
 			})
@@ -2951,82 +2982,83 @@ function rp({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var ip = (e) => `e${e.seq}`;
-function ap(e, { model: t, describe: n, unread: r }) {
+var cp = (e) => `e${e.seq}`;
+function lp(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = op(s, t, n, a);
-		e && (o && fi(o.at, s.at) === 0 || i.push({
+		let e = up(s, t, n, a);
+		e && (o && hi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), sp(i.at(-1), e), i.push(e), o = s);
+		}), dp(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function op(e, t, n, r) {
+function up(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: ip(e),
+		key: cp(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: ip(e),
+		key: cp(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: ip(e),
+		key: cp(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: ip(e),
+		key: cp(e),
 		event: e,
 		text: i
 	};
 }
-function sp(e, t) {
+function dp(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var cp = 120, lp = 80;
-function up({ model: e, describe: t = sf, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(cp), m = it(() => fn(() => (e.parties.value, ap(e.events.value, {
+var fp = 120, pp = 80;
+function mp({ model: e, describe: t = df, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = N(null), u = N(!0), d = N(0), f = N(0), p = z(fp), m = !!a, h = at(() => mn(() => (e.parties.value, lp(m ? od(e.events.value) : e.events.value, {
 		model: e,
 		describe: (n) => t(n, e),
 		unread: o
 	}))), [
 		e,
 		t,
-		o
-	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
+		o,
+		m
+	]), g = h.value.slice(-p.value), _ = g.length < h.value.length, v = () => {
 		let { current: e } = l;
 		e && u.current && (e.scrollTop = e.scrollHeight);
-	}, v = () => {
+	}, y = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += cp);
+		e && _ && (f.current = e.scrollHeight - e.scrollTop, p.value += fp);
 	};
-	return rt(() => {
+	return it(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), rt(_), rt(() => void (pl.peek() ? Promise.resolve() : hl ??= gl()), []), N(() => {
+	}, [p.value]), it(v), it(() => void (gl.peek() ? Promise.resolve() : eu ??= tu()), []), M(() => {
 		let { current: e } = l;
 		if (!e) return;
-		let t = new ResizeObserver(_);
+		let t = new ResizeObserver(v);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, []), X("section", {
+	}, []), Y("section", {
 		class: "roll",
 		ref: l,
 		onScroll: () => {
@@ -3034,28 +3066,28 @@ function up({ model: e, describe: t = sf, whisper: n, author: r, original: i, cu
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < lp;
-			u.current = n || u.current && !t, e.scrollTop < lp ? v() : u.current && p.value > cp && (p.value = cp);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < pp;
+			u.current = n || u.current && !t, e.scrollTop < pp ? y() : u.current && p.value > fp && (p.value = fp);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": G("talk.messages"),
-		children: X("div", {
+		"aria-label": H("talk.messages"),
+		children: Y("div", {
 			class: r ? "flow authored" : "flow",
 			children: [
-				g && X("button", {
+				_ && Y("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: v,
-					children: G("talk.earlier")
+					onClick: y,
+					children: H("talk.earlier")
 				}),
-				X("div", {
+				Y("div", {
 					class: "log",
 					id: s,
 					role: "log",
-					"aria-label": G("talk.messages"),
+					"aria-label": H("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => X(dp, {
+					children: g.map((t) => Y(hp, {
 						row: t,
 						model: e,
 						whisper: n,
@@ -3069,23 +3101,23 @@ function up({ model: e, describe: t = sf, whisper: n, author: r, original: i, cu
 		})
 	});
 }
-function dp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function hp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return X(hf, { at: e.at });
-		case "new": return X("p", {
+		case "day": return Y(tp, { at: e.at });
+		case "new": return Y("p", {
 			class: "fresh",
-			children: G("talk.new")
+			children: H("talk.new")
 		});
-		case "line": return X("p", {
+		case "line": return Y("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return X(rp, {
+		case "link": return Y(sp, {
 			event: e.event,
 			model: t
 		});
-		case "file": return X(df, {
+		case "file": return Y(hf, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3093,7 +3125,7 @@ function dp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return X(ep, {
+		case "message": return Y(ip, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3103,10 +3135,73 @@ function dp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 		});
 	}
 }
-// src/chat/site/currentPage.ts
-var fp = 5e3, pp = 100, mp = class {
+// src/chat/entry.ts
+function gp(e, t) {
+	return t instanceof K ? e.resume ? H("refused.link") : e.invitation && [
+		401,
+		403,
+		404,
+		410
+	].includes(t.status) ? H("refused.invitation") : di(t.details) : di({});
+}
+var _p = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), em = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t])), tm = `push.${J.service}`, nm = L(null);
+async function rm(e) {
+	e?.vapid_key && "PushManager" in window && (nm.value = await V(() => import("./chat-notify-subscription.js"), [], import.meta.url));
+}
+var im = class {
+	constructor(e, t) {
+		G(this, "choice", L(null)), G(this, "hasFailed", L(!1)), G(this, "store", void 0), G(this, "key", ""), G(this, "visit", null), G(this, "requests", Promise.resolve()), this.store = e, this.choice.value = e.get(tm), R(() => {
+			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
+		});
+	}
+	follow(e) {
+		this.visit = e;
+		let t = this.choice.peek();
+		t && this.send(t, !0);
+	}
+	async toggle() {
+		let [e, t, { key: n }] = [
+			this.choice.value,
+			nm.value,
+			this
+		];
+		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
+		try {
+			let e = await (ns ? t?.subscribeInWindow() : t?.subscribe(n));
+			e && this.choose({
+				device: W(),
+				key: n,
+				subscription: e
+			}), this.visit && this.follow(this.visit);
+		} catch {
+			this.hasFailed.value = !0;
+		}
+	}
+	choose(e) {
+		this.choice.value = e, e ? this.store.set(tm, e) : this.store.remove(tm);
+	}
+	send({ device: e, subscription: t }, n) {
+		if (!this.visit) return;
+		let r = {
+			token: this.visit.token,
+			path: {
+				session: this.visit.session,
+				device: e
+			}
+		}, i = () => n ? q("PUT /v1/sessions/{session}/push/{device}", {
+			...r,
+			body: {
+				kind: "web",
+				...t
+			}
+		}) : q("DELETE /v1/sessions/{session}/push/{device}", r);
+		this.requests = this.requests.then(() => la(i)).catch(({ status: e }) => {
+			e === 422 && (this.choose(null), this.hasFailed.value = !0);
+		});
+	}
+}, am = 5e3, om = 100, sm = class {
 	constructor(e) {
-		q(this, "store", void 0), q(this, "key", `page.${Y.service}`), q(this, "timer", void 0), this.store = e;
+		G(this, "store", void 0), G(this, "key", `page.${J.service}`), G(this, "timer", void 0), this.store = e;
 	}
 	created(e, t) {
 		this.store.set(this.key, {
@@ -3124,8 +3219,8 @@ var fp = 5e3, pp = 100, mp = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= pp) return;
-		let o = Math.min(a.at + fp - Date.now(), fp);
+		if (a.page === t || a.count >= om) return;
+		let o = Math.min(a.at + am - Date.now(), am);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3134,10 +3229,10 @@ var fp = 5e3, pp = 100, mp = class {
 			};
 			this.store.set(this.key, e);
 			let i = {
-				id: gi(),
+				id: W(),
 				set: { "customer.page": t }
 			};
-			J("POST /v1/sessions/{session}/data", {
+			q("POST /v1/sessions/{session}/data", {
 				token: r,
 				path: { session: n },
 				body: i
@@ -3150,65 +3245,70 @@ var fp = 5e3, pp = 100, mp = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, hp = 512, gp = R(!es), _p = R({}), em = R({}), tm = R("");
-function $(e, t = {}) {
-	es && window.parent.postMessage({
+}, cm = 512, lm = L(!ns), um = L({}), dm = L({}), fm = L("");
+function Q(e, t = {}) {
+	ns && window.parent.postMessage({
 		holdfast: e,
-		service: Y.service,
+		service: J.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && es && (t?.holdfast === "shown" && (gp.value = t.on), t?.holdfast === "identify" && (_p.value = {
-		..._p.value,
-		...nm(t.known)
-	}), t?.holdfast === "page" && (tm.value = String(t.page).slice(0, hp)), t?.holdfast === "set" && (em.value = {
-		...em.value,
-		...nm(t.data)
+	e === window.parent && ns && (t?.holdfast === "shown" && (lm.value = t.on), t?.holdfast === "identify" && (um.value = {
+		...um.value,
+		...pm(t.known)
+	}), t?.holdfast === "page" && (fm.value = String(t.page).slice(0, cm)), t?.holdfast === "set" && (dm.value = {
+		...dm.value,
+		...pm(t.data)
 	}));
 });
-var nm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), rm = new io("localStorage", "holdfast."), im = R(rm.get("sound") ?? !0);
-B(() => rm.set("sound", im.value));
-var am = null;
-function om() {
-	if (im.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		am ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) sm(am, am.currentTime + e, t);
+var pm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), mm = new ao("localStorage", "holdfast."), hm = L(mm.get("sound") ?? !0);
+R(() => mm.set("sound", hm.value));
+var gm = null;
+function _m() {
+	if (hm.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		gm ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) eh(gm, gm.currentTime + e, t);
 	} catch {}
 }
-function sm(e, t, n) {
+function eh(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/visit.ts
-var cm = (e) => !!e?.session;
-function lm(e, t) {
-	let { key: n, contact: r, data: i, invitation: a, invited: o = "" } = e, [s, c, l] = [
+var th = (e) => !!e?.session, nh = (e) => th(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+function rh(e, t) {
+	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
+	if (o) return q("POST /v1/sessions/{session}/resume", {
+		path: { session: s },
+		body: { token: o }
+	});
+	let [c, l, u] = [
 		e.nick,
 		e.text,
 		e.identity
-	].map((e) => e || void 0), u = { "Idempotency-Key": n };
-	return a ? J("POST /v1/sessions/{session}/join", {
-		path: { session: o },
-		header: u,
+	].map((e) => e || void 0), d = { "Idempotency-Key": n };
+	return a ? q("POST /v1/sessions/{session}/join", {
+		path: { session: s },
+		header: d,
 		body: {
 			invitation: a,
-			nick: s
+			nick: c
 		}
-	}) : J("POST /v1/sessions", {
-		header: u,
+	}) : q("POST /v1/sessions", {
+		header: d,
 		body: {
 			service: t,
-			nick: s,
-			text: c,
+			nick: c,
+			text: l,
 			contact: r,
 			data: i,
-			identity: l
+			identity: u
 		}
 	});
 }
-async function um(e, t) {
-	let { session: n, token: r } = e, i = await ca(() => J("POST /v1/sessions/{session}/reopen", {
+async function ih(e, t) {
+	let { session: n, token: r } = e, i = await la(() => q("POST /v1/sessions/{session}/reopen", {
 		token: r,
 		path: { session: n }
 	}), t);
@@ -3217,30 +3317,30 @@ async function um(e, t) {
 		...i
 	};
 }
-var dm = {
+var ah = {
 	live: 3,
 	asynchronous: 29
 };
-async function fm(e, t, n) {
-	let r = dm[n ? "asynchronous" : "live"];
+async function oh(e, t, n) {
+	let r = ah[n ? "asynchronous" : "live"];
 	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
-	let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/token", {
+	let { session: i, token: a } = e, o = await q("POST /v1/sessions/{session}/token", {
 		token: a,
 		path: { session: i },
 		body: {}
 	}).catch(() => null);
 	o && t.get()?.session === i && t.keep(Object.assign(e, o));
 }
-var pm = class {
+var sh = class {
 	constructor(e, t) {
-		q(this, "store", void 0), q(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
+		G(this, "store", void 0), G(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
 	get() {
 		return this.store.get(this.name);
 	}
 	begin(e) {
 		let t = {
-			key: gi(),
+			key: W(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3257,15 +3357,15 @@ var pm = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, mm = class {
+}, ch = class {
 	constructor() {
-		q(this, "number", R(null)), q(this, "minutes", R(null)), q(this, "timer", void 0), q(this, "turn", 0);
+		G(this, "number", L(null)), G(this, "minutes", L(null)), G(this, "timer", void 0), G(this, "turn", 0);
 	}
 	async wait(e) {
 		this.turn += 1;
 		let { turn: t } = this;
 		clearTimeout(this.timer), this.number.value ??= 0;
-		let { session: n, token: r } = e, i = await J("GET /v1/sessions/{session}", {
+		let { session: n, token: r } = e, i = await q("GET /v1/sessions/{session}", {
 			token: r,
 			path: { session: n }
 		}).catch(() => null);
@@ -3277,68 +3377,73 @@ var pm = class {
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null, this.minutes.value = null;
 	}
-}, hm = class {
+}, lh = class {
 	constructor() {
-		q(this, "left", R(null)), q(this, "timer", void 0);
+		G(this, "left", L(null)), G(this, "timer", void 0);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = ta.secondsUntil(e);
+			this.left.value = ra.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, gm = [
+}, uh = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
-], _m = new io("localStorage", "holdfast."), eh = class {
+], $ = new ao("localStorage", "holdfast."), dh = class {
 	constructor(e) {
-		q(this, "view", R("form")), q(this, "model", R(null)), q(this, "line", R("")), q(this, "ended", R("")), q(this, "asks", R(!1)), q(this, "trouble", R("")), q(this, "unread", R(0)), q(this, "peek", R(null)), q(this, "place", new mm()), q(this, "idle", new hm()), q(this, "question", uc(_m, `question.${Y.service}`)), q(this, "text", uc(_m, `draft.${Y.service}`)), q(this, "partner", fn(() => {
+		G(this, "view", L("form")), G(this, "model", L(null)), G(this, "line", L("")), G(this, "ended", L("")), G(this, "asks", L(!1)), G(this, "trouble", L("")), G(this, "unread", L(0)), G(this, "peek", L(null)), G(this, "place", new ch()), G(this, "idle", new lh()), G(this, "push", void 0), G(this, "question", pc($, `question.${J.service}`)), G(this, "text", pc($, `draft.${J.service}`)), G(this, "partner", mn(() => {
 			let { value: e } = this.model;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), q(this, "canReopen", fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), q(this, "service", void 0), q(this, "pages", new mp(_m)), q(this, "isReopening", !1), q(this, "visits", void 0), q(this, "visit", void 0), q(this, "connection", null), q(this, "isInvited", Y.invited !== null), this.service = e, this.visits = new pm(_m, Y.invited ? `invited.${Y.invited.session}` : Y.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), cm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
-			let [e, t] = [tm.value, this.line.value === "connected"];
-			e && t && cm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
-		}), B(() => {
+		})), G(this, "canReopen", mn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), G(this, "service", void 0), G(this, "pages", new sm($)), G(this, "isReopening", !1), G(this, "visits", void 0), G(this, "visit", void 0), G(this, "connection", null), G(this, "isInvited", void 0), this.service = e, this.push = new im($, e);
+		let t = new sh($, J.service), n = t.get(), r = nh(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new sh($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !nh(this.visit) && (this.visit = this.visits.begin({
+			resume: r.token,
+			invited: r.session
+		})), this.visits.watch((e) => this.elsewhere(e)), th(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), R(() => this.looked()), R(() => {
+			let [e, t] = [fm.value, this.line.value === "connected"];
+			e && t && th(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		}), R(() => {
 			let t = !!e.value?.async;
-			this.model.value && cm(this.visit) && fm(this.visit, this.visits, t);
+			this.model.value && th(this.visit) && oh(this.visit, this.visits, t);
 		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = _p.value, a = {
-			...ih({
+		let { token: t, name: n, email: r, phone: i } = um.value, a = {
+			..._p({
 				name: n,
 				email: r,
 				phone: i
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": U.value,
-			...ih({ "customer.page": tm.value }),
-			...ah(em.value),
+			"customer.language": B.value,
+			..._p({ "customer.page": fm.value }),
+			...em(dm.value),
 			...e.data
 		}, s = {
-			...ih({
+			..._p({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
 			}),
 			...Object.keys(a).length && !this.isInvited ? { contact: a } : {},
 			...Object.keys(o).length && !this.isInvited ? { data: o } : {},
-			...this.isInvited && Y.invited ? {
-				invitation: Y.invited.invitation,
-				invited: Y.invited.session
+			...this.isInvited && J.invited ? {
+				invitation: J.invited.invitation,
+				invited: J.invited.session
 			} : {}
 		};
 		this.create(this.visits.begin(s));
 	}
 	say(e) {
-		this.canReopen.value && !this.asks.value && cm(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && th(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3356,12 +3461,15 @@ var pm = class {
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new pm(_m, Y.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), cm(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), th(this.visit) && this.open(this.visit);
+	}
+	leaveLink() {
+		this.isInvited = !1, this.visits = new sh($, J.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await um(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await ih(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!n) return this.again();
 			this.visits.keep(n), this.open(n), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), this.say(t));
@@ -3370,12 +3478,12 @@ var pm = class {
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await ca(() => lm(e, Y.service), () => this.line.value = "reconnecting");
+			let t = await la(() => rh(e, J.service), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				...ih({ nick: r })
+				..._p({ nick: r })
 			};
 			this.visits.keep(i), this.question.value = "", this.pages.created(t.session, e.data?.["customer.page"] ?? ""), this.open(i), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3383,15 +3491,15 @@ var pm = class {
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, gt(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = th(e, t), this.view.value = "form", this.line.value = "";
+		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), _t(() => {
+			this.question.value ||= e.text ?? "", this.trouble.value = gp(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new tf({
+		let { session: t, party: n } = e, r = new of({
 			session: t,
-			store: _m,
+			store: $,
 			isMe: (e) => e.party === n,
 			transmit: (e) => this.connection?.transmit(e),
 			reconnect: () => this.connection?.reconnect(),
@@ -3399,12 +3507,12 @@ var pm = class {
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), gt(() => {
+		this.connect(e, r), this.push.follow(e), _t(() => {
 			this.model.value = r, this.ended.value = "", this.view.value = "talk";
 		});
 	}
 	connect(e, t) {
-		this.connection = new no({
+		this.connection = new ro({
 			session: e.session,
 			token: e.token,
 			thread: t.thread,
@@ -3419,205 +3527,204 @@ var pm = class {
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && rh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
-		let r = nd(e);
-		r === null || e.by === t.party || ta.now() - Date.parse(e.at) > 6e4 || (nh() || (this.unread.value += 1, gp.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && ph(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		let r = ad(e);
+		r === null || e.by === t.party || ra.now() - Date.parse(e.at) > 6e4 || (fh() || (this.unread.value += 1, lm.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), om()), queueMicrotask(() => this.looked()));
+		}), _m()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, gt(() => {
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, _t(() => {
 			this.model.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		cm(e) && this.view.value === "form" && this.open(e);
+		th(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		gp.value && nh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		lm.value && fh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-};
-function th(e, t) {
-	return t instanceof aa ? e.invitation && [
-		401,
-		403,
-		404,
-		410
-	].includes(t.status) ? G("refused.invitation") : ci(t.details) : ci({});
+}, fh = () => lm.peek() && document.visibilityState === "visible" && (document.hasFocus() || !lm.peek());
+function ph(e, t) {
+	return e.type === "message" ? uh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? cd(e) : e.type === "closed";
 }
-var nh = () => gp.peek() && document.visibilityState === "visible" && (document.hasFocus() || !gp.peek());
-function rh(e, t) {
-	return e.type === "message" ? gm.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? id(e) : e.type === "closed";
-}
-var ih = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), ah = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
 // src/i18n/names.ts
-function oh(e, t = e) {
+function mh(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var sh = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function ch(e) {
-	let t = (t) => e.isMine(t) ? G("talk.you") : e.party(t)?.nick || G("talk.someone");
-	return e.events.value.flatMap((n) => {
-		if (n.type === "message") return [`${K(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${K(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = sf(n, e);
-		return r ? [`${K(n.at)} ${sh(r)}`] : [];
+var hh = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function gh(e) {
+	let t = (t) => e.isMine(t) ? H("talk.you") : e.party(t)?.nick || H("talk.someone");
+	return od(e.events.value).flatMap((n) => {
+		if (n.type === "message") return [`${U(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${U(n.at)} ${t(n.by)}: ${n.url}`];
+		let r = df(n, e);
+		return r ? [`${U(n.at)} ${hh(r)}`] : [];
 	});
 }
-function lh(e, t) {
+function _h(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		di(n),
+		mi(n),
 		"",
-		...ch(e),
+		...gh(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${G("copy.title", { day: sh(pi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${H("copy.title", { day: hh(gi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function uh({ chat: e, title: t }) {
+function eg({ chat: e, title: t }) {
 	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value, o = e.place.minutes.value;
-	return X("section", {
+	return Y("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && X(up, {
+			n && Y(mp, {
 				model: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					X(cf, { model: n }),
-					X(nf, {
+					Y(ff, { model: n }),
+					Y(sf, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = fh(e.text.value, t)
+						onEdit: (t) => e.text.value = ng(e.text.value, t)
 					}),
-					X(ld, { model: n }),
-					e.ended.value === "token" && X("p", {
+					Y(pd, { model: n }),
+					e.ended.value === "token" && Y("p", {
 						class: "event",
-						children: G("refused.gone")
+						children: H("refused.gone")
 					})
 				]
 			}, n.session),
-			X("div", {
+			Y("div", {
 				id: "queue",
 				class: "place",
 				role: "status",
 				hidden: a === null,
 				children: [
-					a !== null && X("b", { children: a ? G("wait.place", { count: a }) : G("wait.moment") }),
-					!!a && o !== null && X("p", { children: G("wait.estimate", { count: o }) }),
-					!!a && X("p", {
+					a !== null && Y("b", { children: a ? H("wait.place", { count: a }) : H("wait.moment") }),
+					!!a && o !== null && Y("p", { children: H("wait.estimate", { count: o }) }),
+					!!a && Y("p", {
 						class: "soft",
-						children: G("wait.more")
+						children: H("wait.more")
 					})
 				]
 			}),
-			X(dh, { chat: e }),
-			n && (!i || e.canReopen.value) && X(sc, {
+			Y(tg, { chat: e }),
+			n && (!i || e.canReopen.value) && Y(uc, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: !i && X(ad, { model: n }),
+				before: !i && Y(ld, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
-			X("div", {
+			Y("div", {
 				id: "after",
 				hidden: !r || e.canReopen.value,
-				children: [X(Q, {
+				children: [Y(Z, {
 					primary: !0,
 					id: "again",
-					icon: ms,
+					icon: _s,
 					onClick: () => e.again(),
-					children: G("menu.new")
-				}), X(Q, {
-					icon: fs,
-					onClick: () => n && lh(n, t),
-					children: G("menu.save")
+					children: H("menu.new")
+				}), Y(Z, {
+					icon: hs,
+					onClick: () => n && _h(n, t),
+					children: H("menu.save")
 				})]
 			})
 		]
 	});
 }
-function dh({ chat: e }) {
+function tg({ chat: e }) {
 	let t = e.idle.left.value;
-	return X(x, { children: [X("p", {
-		id: "idle",
-		class: "notice",
-		role: "alert",
-		hidden: t === null,
-		children: t ? G("idle.left", { count: t }) : G("idle.over")
-	}), X("p", {
-		class: "notice",
-		role: "status",
-		hidden: e.line.value !== "reconnecting",
-		children: G("line.reconnecting")
-	})] });
+	return Y(x, { children: [
+		Y("p", {
+			id: "idle",
+			class: "notice",
+			role: "alert",
+			hidden: t === null,
+			children: t ? H("idle.left", { count: t }) : H("idle.over")
+		}),
+		Y("p", {
+			class: "notice",
+			role: "status",
+			hidden: e.line.value !== "reconnecting",
+			children: H("line.reconnecting")
+		}),
+		e.push.hasFailed.value && Y("p", {
+			id: "notify-failed",
+			class: "notice",
+			role: "alert",
+			children: H("notify.failed")
+		})
+	] });
 }
-var fh = (e, t) => e.trim() ? `${t}
-${e}` : t, ph = new io("localStorage", "holdfast."), mh = [
+var ng = (e, t) => e.trim() ? `${t}
+${e}` : t, rg = new ao("localStorage", "holdfast."), ig = [
 	"name",
 	"email",
 	"phone"
-], hh = {
+], ag = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, gh = {
+}, og = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, _h = () => [{
+}, sg = () => [{
 	name: "name",
-	label: G("form.name"),
+	label: H("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function eg(e, t) {
+function cg(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = G("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = G("form.email"));
+		a && !e ? n[r] = H("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = H("form.email"));
 	}
 	return n;
 }
-function tg({ chat: e, service: t, hidden: n }) {
-	let r = H({}), i = t?.fields.length ? t.fields : _h(), a = e.view.value === "starting";
-	return X("form", {
+function lg({ chat: e, service: t, hidden: n }) {
+	let r = z({}), i = t?.fields.length ? t.fields : sg(), a = e.view.value === "starting";
+	return Y("form", {
 		id: "welcome",
 		class: "form",
 		hidden: n,
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = eg(i, c);
+			e.question.value = l, r.value = cg(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => mh.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !mh.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => ig.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !ig.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			X(tc, {
-				label: G("form.question"),
+			Y(ic, {
+				label: H("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3626,34 +3733,34 @@ function tg({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => X(ng, {
+			i.map((e) => Y(ug, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
-			X("p", {
+			Y("p", {
 				id: "trouble",
 				class: e.trouble.value ? "trouble" : "unseen",
 				role: "alert",
 				children: e.trouble.value || Object.values(r.value)[0]
 			}),
-			X(Q, {
+			Y(Z, {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: G(a ? "line.connecting" : "form.start")
+				children: H(a ? "line.connecting" : "form.start")
 			})
 		]
 	});
 }
-function ng({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = uc(ph, `field.${n}`), c = _p.value[n];
-	return X(tc, {
+function ug({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = pc(rg, `field.${n}`), c = um.value[n];
+	return Y(ic, {
 		label: r,
-		hint: a ? "" : G("form.optional"),
+		hint: a ? "" : H("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: hh[i],
-		autocomplete: gh[n] ?? "off",
+		type: ag[i],
+		autocomplete: og[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3664,7 +3771,7 @@ function ng({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			emptyLabel: G("form.choose")
+			emptyLabel: H("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
@@ -3672,43 +3779,43 @@ function ng({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function rg({ chat: e, title: t }) {
+function dg({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
-	return X("header", { children: [
-		n && X(nc, {
+	return Y("header", { children: [
+		n && Y(ac, {
 			name: n.nick ?? "",
 			highlighted: !0
 		}),
-		X("div", {
+		Y("div", {
 			class: "grow",
-			children: [X("h1", {
+			children: [Y("h1", {
 				id: "title",
 				class: "cut",
 				dir: "auto",
 				children: n?.nick || t
-			}), X("p", {
+			}), Y("p", {
 				id: "line",
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${G("line.here")}` : r && r !== "reconnecting" ? G(`line.${r}`) : ""
+				children: r === "connected" && n ? `${t}, ${H("line.here")}` : r && r !== "reconnecting" ? H(`line.${r}`) : ""
 			})]
 		}),
-		e.model.value && X(ig, {
+		e.model.value && Y(fg, {
 			chat: e,
 			title: t
 		}),
-		es && X(Q, {
+		ns && Y(Z, {
 			bare: !0,
-			iconLabel: G("menu.close"),
-			icon: rs,
-			onClick: () => $("close")
+			iconLabel: H("menu.close"),
+			icon: as,
+			onClick: () => Q("close")
 		})
 	] });
 }
-function ig({ chat: e, title: t }) {
-	let n = H(!1), r = P(null), i = e.model.value;
-	N(() => {
+function fg({ chat: e, title: t }) {
+	let n = z(!1), r = N(null), i = e.model.value, a = !!e.push.choice.value;
+	M(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -3716,174 +3823,182 @@ function ig({ chat: e, title: t }) {
 			document.removeEventListener("pointerdown", e), document.removeEventListener("focusin", e);
 		};
 	}, []);
-	let a = (e) => () => {
+	let o = (e) => () => {
 		n.value = !1, e();
 	};
-	return X("div", {
+	return Y("div", {
 		class: "menu",
 		ref: r,
 		onKeyDown: (e) => {
 			e.key === "Escape" && n.value && (e.stopPropagation(), n.value = !1, r.current?.querySelector("button")?.focus());
 		},
-		children: [X(Q, {
+		children: [Y(Z, {
 			bare: !0,
-			iconLabel: G("menu.open"),
-			icon: is,
+			iconLabel: H("menu.open"),
+			icon: ss,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
 			}
-		}), X("div", {
+		}), Y("div", {
 			class: "items",
 			hidden: !n.value,
 			children: [
-				X(Q, {
+				Y(Z, {
 					bare: !0,
-					icon: fs,
-					onClick: a(() => i && lh(i, t)),
-					children: G("menu.save")
+					icon: hs,
+					onClick: o(() => i && _h(i, t)),
+					children: H("menu.save")
 				}),
-				X(Q, {
+				Y(Z, {
 					bare: !0,
-					icon: ec,
-					"aria-pressed": im.value,
+					icon: rc,
+					"aria-pressed": hm.value,
 					onClick: () => {
-						im.value = !im.value;
+						hm.value = !hm.value;
 					},
-					children: [G("menu.sound"), im.value ? X(as, {}) : null]
+					children: [H("menu.sound"), hm.value ? Y(cs, {}) : null]
 				}),
-				e.ended.value ? X(Q, {
+				nm.value && !e.ended.value && Y(Z, {
 					bare: !0,
-					icon: ms,
-					onClick: a(() => e.again()),
-					children: G("menu.new")
-				}) : X(Q, {
+					id: "notify",
+					icon: os,
+					"aria-pressed": a,
+					onClick: () => e.push.toggle(),
+					children: [H("notify.button"), a ? Y(cs, {}) : null]
+				}),
+				e.ended.value ? Y(Z, {
+					bare: !0,
+					icon: _s,
+					onClick: o(() => e.again()),
+					children: H("menu.new")
+				}) : Y(Z, {
 					bare: !0,
 					id: "end",
-					icon: ps,
-					onClick: a(() => e.end()),
-					children: G("menu.end")
+					icon: gs,
+					onClick: o(() => e.end()),
+					children: H("menu.end")
 				})
 			]
 		})]
 	});
 }
-function ag({ name: e, text: t, onClose: n }) {
-	return X("div", {
+function pg({ name: e, text: t, onClose: n }) {
+	return Y("div", {
 		class: "peek",
 		children: [
-			X(nc, {
+			Y(ac, {
 				name: e,
 				highlighted: !0
 			}),
-			X("button", {
+			Y("button", {
 				type: "button",
 				class: "said",
-				"aria-label": G("peek.open"),
-				onClick: () => $("open"),
-				children: [X("b", {
+				"aria-label": H("peek.open"),
+				onClick: () => Q("open"),
+				children: [Y("b", {
 					dir: "auto",
 					children: e
-				}), X("span", {
+				}), Y("span", {
 					dir: "auto",
-					children: iu(t)
+					children: su(t)
 				})]
 			}),
-			X(Q, {
+			Y(Z, {
 				bare: !0,
-				iconLabel: G("menu.close"),
-				icon: ps,
+				iconLabel: H("menu.close"),
+				icon: gs,
 				onClick: n
 			})
 		]
 	});
 }
-function og({ service: e }) {
+function mg({ service: e }) {
 	var t;
 	let n = e?.open === !1;
-	return X("div", {
+	return Y("div", {
 		class: "hello",
 		children: [
-			X("h2", { children: n ? (t = e.opens_at) ? fi(Date.now(), t) === 0 ? G("form.opensToday", { time: K(t) }) : G("form.opens", {
-				day: pi(t),
-				time: K(t)
-			}) : G("form.closed") : G("form.hello") }),
-			e?.greeting && !n && X("p", {
+			Y("h2", { children: n ? (t = e.opens_at) ? hi(Date.now(), t) === 0 ? H("form.opensToday", { time: U(t) }) : H("form.opens", {
+				day: gi(t),
+				time: U(t)
+			}) : H("form.closed") : H("form.hello") }),
+			e?.greeting && !n && Y("p", {
 				dir: "auto",
 				children: e.greeting
 			}),
-			X("svg", {
+			Y("svg", {
 				class: "wave",
 				viewBox: "0 0 400 26",
 				preserveAspectRatio: "none",
 				"aria-hidden": "true",
-				children: X("path", { d: "M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" })
+				children: Y("path", { d: "M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" })
 			})
 		]
 	});
 }
 // src/chat/main.tsx
-var sg = document.documentElement;
-sg.classList.toggle("framed", es), ["light", "dark"].includes(Y.theme) && sg.classList.add(Y.theme);
-function cg() {
-	let e = Y.theme ? Y.theme === "dark" : lg.matches;
-	for (let [t, n] of Object.entries(po(Y.accent, e) ?? {})) sg.style.setProperty(t, n);
+var hg = document.documentElement;
+hg.classList.toggle("framed", ns), ["light", "dark"].includes(J.theme) && hg.classList.add(J.theme);
+function gg() {
+	let e = J.theme ? J.theme === "dark" : _g.matches;
+	for (let [t, n] of Object.entries(mo(J.accent, e) ?? {})) hg.style.setProperty(t, n);
 }
-var lg = matchMedia("(prefers-color-scheme: dark)");
-lg.addEventListener("change", cg), cg();
-var ug = document.getElementById("page"), dg = R(null), fg = new eh(dg), pg = async function(e, t) {
-	let n = mr(e, t);
+var _g = matchMedia("(prefers-color-scheme: dark)");
+_g.addEventListener("change", gg), gg();
+var e_ = document.getElementById("page"), t_ = L(null), n_ = J.notify || J.unsubscribe ? null : new dh(t_), r_ = async function(e, t) {
+	let n = _r(e, t);
 	try {
-		await Promise.all(dr.map((e) => e(n)));
+		await Promise.all(mr.map((e) => e(n)));
 	} catch {
-		await Promise.all(dr.map((e) => e("en")));
+		await Promise.all(mr.map((e) => e("en")));
 	}
-	U.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = U.value, document.documentElement.dir = ur.includes(n) ? "rtl" : "ltr";
-}([Y.language, ...navigator.languages].filter(Boolean), ii), mg = async function(e) {
-	let t = { language: Y.language || navigator.language };
+	B.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = B.value, document.documentElement.dir = pr.includes(n) ? "rtl" : "ltr";
+}([J.language, ...navigator.languages].filter(Boolean), si), i_ = async function(e) {
+	let t = { language: J.language || navigator.language };
 	try {
-		return await ca(() => J("GET /v1/services/{service}", {
+		return await la(() => q("GET /v1/services/{service}", {
 			path: { service: e },
 			query: t
 		}));
 	} catch (e) {
-		if (e instanceof aa) return null;
+		if (e instanceof K) return null;
 		throw e;
 	}
-}(Y.service).then((e) => {
-	dg.value = e, e?.track_page && $("track");
+}(J.service).then((e) => {
+	t_.value = e, e?.track_page && Q("track"), rm(e);
 });
-sg.classList.add("early"), Promise.race([Promise.all([pg, mg]), ea(500)]).then(() => sg.classList.remove("early")), ug && function(t, n) {
+hg.classList.add("early"), Promise.race([Promise.all([r_, i_]), na(500)]).then(() => hg.classList.remove("early")), e_ && function(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(X(
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], D(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), ce(a, n.__k, o), n.__k.props.children = null;
+}(n_ ? Y(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = Y.title || oh(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = J.title || mh(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = gp.value ? null : e.peek.value;
-		return N(() => $("unread", { count: i }), [i]), N(() => {
-			document.documentElement.classList.toggle("peeks", !!a), $("peek", { on: !!a });
-		}, [!!a]), a ? X(ag, {
+		let a = lm.value ? null : e.peek.value;
+		return M(() => Q("unread", { count: i }), [i]), M(() => {
+			document.documentElement.classList.toggle("peeks", !!a), Q("peek", { on: !!a });
+		}, [!!a]), a ? Y(pg, {
 			...a,
 			onClose: () => e.peek.value = null
-		}) : X("main", {
+		}) : Y("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && $("close");
+				e.key === "Escape" && Q("close");
 			},
 			children: [
-				X(rg, {
+				Y(dg, {
 					chat: e,
 					title: n
 				}),
-				r && X(og, { service: t }),
-				X(tg, {
+				r && Y(mg, { service: t }),
+				Y(lg, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				X(uh, {
+				Y(eg, {
 					chat: e,
 					title: n
 				})
@@ -3891,11 +4006,44 @@ sg.classList.add("early"), Promise.race([Promise.all([pg, mg]), ea(500)]).then((
 		});
 	},
 	{
-		chat: fg,
-		service: dg
+		chat: n_,
+		service: t_
 	}
-), ug), $("ready");
-var hg = () => {
+) : Y(
+	// src/chat/notify/Prompt.tsx
+	function({ service: { value: e } }) {
+		let t = z("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || mh(J.service, e?.title), a = async () => {
+			if (!n) return nm.value?.subscribeForOpener(e?.vapid_key ?? "");
+			let { session: t, token: r } = n;
+			await la(() => q("POST /v1/sessions/{session}/unsubscribe", {
+				path: { session: t },
+				query: { token: r }
+			}));
+		};
+		return document.title = i, Y("main", {
+			class: "chat prompt",
+			children: [
+				Y("h1", {
+					dir: "auto",
+					children: i
+				}),
+				Y("p", {
+					role: "status",
+					children: H(`${r}.${t.value}`)
+				}),
+				Y(Z, {
+					primary: !0,
+					hidden: t.value === "done",
+					disabled: !n && !nm.value,
+					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
+					children: H(`${r}.button`)
+				})
+			]
+		});
+	},
+	{ service: t_ }
+), e_), Q("ready"), window.addEventListener("hashchange", () => location.reload());
+var a_ = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", hg), hg(), B(() => $("talking", { on: !!fg.model.value && !fg.ended.value }));
+window.addEventListener("focus", a_), a_(), R(() => Q("talking", { on: !!n_?.model.value && !n_.ended.value }));

@@ -286,6 +286,7 @@ var O = {
 	"talk.renamed": "Name changed to {name}",
 	"talk.shared": "{name} shared a link",
 	"talk.file": "{name} sent the file {file}",
+	"talk.retracted": "Message retracted",
 	"talk.ended": "The chat has ended",
 	"talk.endedEmpty": "The chat has ended because everyone left",
 	"talk.endedWait": "The chat has ended because no agent was available",
@@ -338,6 +339,14 @@ var O = {
 	"menu.new": "Start a new chat",
 	"peek.open": "Open chat",
 	"copy.title": "Chat transcript, {day}",
+	"notify.button": "Notify me",
+	"notify.ask": "Get a notification when we reply while you are away.",
+	"notify.done": "Notifications are on.",
+	"notify.failed": "Notifications could not be turned on. Check your browser settings.",
+	"emails.button": "Unsubscribe",
+	"emails.ask": "Stop emails about new messages in this chat?",
+	"emails.done": "You will get no more emails about this chat.",
+	"emails.failed": "This link is no longer valid.",
 	"refused.tooLong": "This message is too long. Shorten it and try again.",
 	"refused.text": "This text contains characters that cannot be sent. Edit it and try again.",
 	"refused.ended": "Not sent because the chat has ended.",
@@ -346,6 +355,7 @@ var O = {
 	"refused.service": "Chat is not available here. Please contact us another way.",
 	"refused.signIn": "Please sign in on this website first, then open the chat again.",
 	"refused.invitation": "This invitation has expired or was already used. Please ask for a new one.",
+	"refused.link": "This link is no longer valid. Please start a new chat.",
 	"refused.fileLarge": "This file is too large. The maximum size is {size}.",
 	"refused.fileFull": "Not sent because this chat has reached its file limit.",
 	"refused.fileType": "This file type is not allowed.",
@@ -2744,19 +2754,28 @@ function mh({ event: e, model: t, customer: n }) {
 function hh(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-var gh = {
+function gh(e) {
+	let t = new Map(e.map((e) => [e.seq, e]));
+	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
+		...n,
+		seq: n.of,
+		at: t.get(n.of)?.at ?? n.at
+	}));
+	return [...t.values()].sort((e, t) => e.seq - t.seq);
+}
+var _h = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, _h = ({ kind: e }) => gh[e] ?? !0;
+}, eg = ({ kind: e }) => _h[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function eg({ model: e, audience: t = "all", low: n = !1 }) {
+function tg({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = j(null), a = !!r?.limits.value?.allowed, o = j(t);
 	return o.current = t, A(() => void r?.loadLimits(), [r]), A(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return ng(e, (e) => r.add(e, o.current));
+		if (r && e && a) return rg(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
 		ref: i,
 		type: "file",
@@ -2775,11 +2794,11 @@ function eg({ model: e, audience: t = "all", low: n = !1 }) {
 		onClick: () => i.current?.click()
 	})] });
 }
-var tg = (e) => [...e?.files ?? []];
-function ng(e, t) {
+var ng = (e) => [...e?.files ?? []];
+function rg(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = tg(e.clipboardData);
+		let n = ng(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2787,32 +2806,32 @@ function ng(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = tg(e.dataTransfer);
+		let n = ng(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var rg = [
+var ig = [
 	410,
 	413,
 	415,
 	422
 ];
-function ig({ model: e }) {
+function ag({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? Z("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": B("file.pending"),
-		children: t.uploads.value.map((t) => Z(ag, {
+		children: t.uploads.value.map((t) => Z(og, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function ag({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+function og({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
 	let o = R(t.name), s = () => a.files?.cancel(e);
 	return Z("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
@@ -2844,7 +2863,7 @@ function ag({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 			role: "alert",
 			children: [
 				Z("p", { children: ia(i) }),
-				!rg.includes(i.status ?? 0) && Z($, {
+				!ig.includes(i.status ?? 0) && Z($, {
 					onClick: () => a.files?.retry(e),
 					children: B("file.again")
 				}),
@@ -2864,7 +2883,7 @@ function ag({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 	});
 }
 // src/conversation/files/files.ts
-var og = 4, sg = 24e4, cg = lo, lg = class {
+var sg = 4, cg = 24e4, lg = lo, ug = class {
 	constructor(e, t, n = "") {
 		K(this, "uploads", I([])), K(this, "limits", I(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
@@ -2874,7 +2893,7 @@ var og = 4, sg = 24e4, cg = lo, lg = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await cg("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await lg("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2912,7 +2931,7 @@ var og = 4, sg = 24e4, cg = lo, lg = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = cg("GET /v1/sessions/{session}/files/{seq}", {
+		let r = lg("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2925,11 +2944,11 @@ var og = 4, sg = 24e4, cg = lo, lg = class {
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + sg
+			until: Date.now() + cg
 		}), r;
 	}
 	remove(e) {
-		return cg("DELETE /v1/sessions/{session}/files/{seq}", {
+		return lg("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2946,7 +2965,7 @@ var og = 4, sg = 24e4, cg = lo, lg = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= og && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= sg && !!n?.status;
 				n && so(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2968,7 +2987,7 @@ var og = 4, sg = 24e4, cg = lo, lg = class {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...ug(t),
+					...dg(t),
 					status: e
 				});
 			}, this.current = {
@@ -2978,7 +2997,7 @@ var og = 4, sg = 24e4, cg = lo, lg = class {
 		});
 	}
 };
-function ug(e) {
+function dg(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2986,11 +3005,11 @@ function ug(e) {
 	}
 }
 // src/conversation/model.ts
-var dg = 30, fg = 8e3, pg = 9e5, mg = class {
+var fg = 30, pg = 8e3, mg = 9e5, hg = class {
 	constructor(e) {
 		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", I([])), K(this, "parties", I(new Map())), K(this, "outbox", I([])), K(this, "typists", I(new Map())), K(this, "answers", I(new Map())), K(this, "originals", I(new Map())), K(this, "read", I(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new lg(t, e.token, e.through) : null, this.thread = new ns({
+		this.options = e, this.session = t, this.files = e.token ? new ug(t, e.token, e.through) : null, this.thread = new ns({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -3028,10 +3047,10 @@ var dg = 30, fg = 8e3, pg = 9e5, mg = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), fg))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), pg))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), pg);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), mg);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
@@ -3079,7 +3098,7 @@ var dg = 30, fg = 8e3, pg = 9e5, mg = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= dg ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), dg - e);
+		e >= fg ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), fg - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), rn(() => {
@@ -3088,7 +3107,7 @@ var dg = 30, fg = 8e3, pg = 9e5, mg = class {
 	}
 };
 // src/conversation/Pending.tsx
-function hg({ model: e, onEdit: t, explain: n = ia, describeWrite: r = () => "", actions: i, id: a }) {
+function gg({ model: e, onEdit: t, explain: n = ia, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Z("div", {
 		class: "pending",
@@ -3110,7 +3129,7 @@ function hg({ model: e, onEdit: t, explain: n = ia, describeWrite: r = () => "",
 							children: Z(pm, { text: a.frame.content ? cp(o, a.frame.content) : o })
 						})
 					}),
-					s ? Z(gg, {
+					s ? Z(_g, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
@@ -3125,7 +3144,7 @@ function hg({ model: e, onEdit: t, explain: n = ia, describeWrite: r = () => "",
 		})
 	});
 }
-function gg({ entry: e, reason: t, model: n, onEdit: r }) {
+function _g({ entry: e, reason: t, model: n, onEdit: r }) {
 	return Z("div", {
 		class: "why",
 		role: "alert",
@@ -3146,34 +3165,35 @@ function gg({ entry: e, reason: t, model: n, onEdit: r }) {
 	});
 }
 // src/conversation/timeline/describe.ts
-var _g = {
+var e_ = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function e_(e) {
+function t_(e) {
 	return R(e?.nick || B("talk.someone"));
 }
-var t_ = (e, t) => {
+var n_ = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : B(e, { name: e_(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : B(e, { name: t_(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return B(_g[e.why] ?? "talk.ended");
+		case "message_deleted": return B("talk.retracted");
+		case "closed": return B(e_[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? B("talk.renamed", { name: R(e.nick) }) : e.kind === "file" ? B("talk.file", {
-			name: e_(t.party(e.by)),
+			name: t_(t.party(e.by)),
 			file: R(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function n_({ model: e }) {
+function r_({ model: e }) {
 	return Z("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
@@ -3187,7 +3207,7 @@ function n_({ model: e }) {
 					class: "what",
 					children: [Z("span", {
 						class: "unseen",
-						children: B("talk.typing", { name: e_(r) })
+						children: B("talk.typing", { name: t_(r) })
 					}), n ? Z("span", {
 						class: "preview",
 						dir: "auto",
@@ -3207,26 +3227,26 @@ function n_({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function r_({ label: e, by: t, model: n }) {
+function i_({ label: e, by: t, model: n }) {
 	return e ? Z("p", {
 		class: "author",
 		children: e
 	}) : Z("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? B("talk.you") : e_(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? B("talk.you") : t_(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var i_ = [
+var a_ = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function a_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+function o_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
 	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = L(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = i_.includes(c) && !!t.files && !p.value;
+	}, () => p.value = !0), h = a_.includes(c) && !!t.files && !p.value;
 	return Z("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
@@ -3240,7 +3260,7 @@ function a_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 			Z("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? Z("b", { children: r }) : Z(r_, {
+					r ? Z("b", { children: r }) : Z(i_, {
 						label: i,
 						by: u,
 						model: t
@@ -3248,7 +3268,7 @@ function a_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 					n ? Z("p", {
 						class: "soft",
 						children: B("file.gone", { file: R(o) })
-					}) : h ? Z(o_, {
+					}) : h ? Z(s_, {
 						seq: l,
 						name: o,
 						model: t,
@@ -3284,7 +3304,7 @@ function a_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 			}),
 			Z("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && Z(s_, {
+				children: [!n && t.files?.through === "" && (f || a) && Z(c_, {
 					seq: l,
 					name: o,
 					model: t
@@ -3297,7 +3317,7 @@ function a_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 		]
 	});
 }
-function o_({ seq: e, name: t, model: n, onError: r }) {
+function s_({ seq: e, name: t, model: n, onError: r }) {
 	let i = L(""), a = L(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	A(() => void o(!1), [e]);
 	let s = (t) => {
@@ -3327,7 +3347,7 @@ function o_({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function s_({ seq: e, name: t, model: n }) {
+function c_({ seq: e, name: t, model: n }) {
 	let r = L(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
@@ -3347,18 +3367,18 @@ function s_({ seq: e, name: t, model: n }) {
 	});
 }
 // src/conversation/timeline/Day.tsx
-var c_ = I(Date.now());
+var l_ = I(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(c_.value).getDate() && (c_.value = Date.now());
+	new Date().getDate() !== new Date(l_.value).getDate() && (l_.value = Date.now());
 }, 3e4);
-function l_({ at: e }) {
+function u_({ at: e }) {
 	return Z("p", {
 		class: "day",
-		children: fa(e, c_.value)
+		children: fa(e, l_.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function u_({ event: e, model: t, original: n, shown: r = e.text }) {
+function d_({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
 	return Z(x, { children: [Z(hm, {
 		text: i ? i.text : r,
@@ -3368,14 +3388,14 @@ function u_({ event: e, model: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var d_ = ({ at: e }) => Z("time", {
+var f_ = ({ at: e }) => Z("time", {
 	dateTime: e,
 	title: la(e),
 	children: V(e)
 });
-function f_({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function p_({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Z(m_, {
+	if (r !== null) return Z(h_, {
 		event: o,
 		to: r,
 		model: t,
@@ -3399,12 +3419,12 @@ function f_({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			Z("div", {
 				class: "what",
 				children: [
-					Z(r_, {
+					Z(i_, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					Z(u_, {
+					Z(d_, {
 						event: o,
 						model: t,
 						original: a,
@@ -3416,22 +3436,22 @@ function f_({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			n && d,
 			Z("span", {
 				class: "at",
-				children: [s && Z(p_, {
+				children: [s && Z(m_, {
 					seq: o.seq,
 					model: t
-				}), Z(d_, { at: o.at })]
+				}), Z(f_, { at: o.at })]
 			})
 		]
 	});
 }
-function p_({ seq: e, model: t }) {
+function m_({ seq: e, model: t }) {
 	let n = t.read.value >= e;
 	return Z(x, { children: [Z(n ? _l : ml, { size: "small" }), Z("span", {
 		class: "mark",
 		children: B(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function m_({ event: e, to: t, ...n }) {
+function h_({ event: e, to: t, ...n }) {
 	return Z("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
@@ -3440,25 +3460,25 @@ function m_({ event: e, to: t, ...n }) {
 			Z(hl, {}),
 			Z("div", {
 				class: "what",
-				children: [Z("b", { children: t }), Z(u_, {
+				children: [Z("b", { children: t }), Z(d_, {
 					event: e,
 					...n
 				})]
 			}),
 			Z("span", {
 				class: "at",
-				children: Z(d_, { at: e.at })
+				children: Z(f_, { at: e.at })
 			})
 		]
 	});
 }
-function h_({ event: e, model: t }) {
+function g_({ event: e, model: t }) {
 	let { url: n } = e;
 	return Z("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			B("talk.shared", { name: t.isMine(e.by) ? B("talk.you") : e_(t.parties.value.get(e.by ?? 0)) }),
+			B("talk.shared", { name: t.isMine(e.by) ? B("talk.you") : t_(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Z("a", {
 				href: n,
@@ -3474,11 +3494,11 @@ function h_({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var g_ = (e) => `e${e.seq}`;
-function __(e, { model: t, describe: n, unread: r }) {
+var __ = (e) => `e${e.seq}`;
+function e1(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = e1(s, t, n, a);
+		let e = t1(s, t, n, a);
 		e && (o && ua(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
@@ -3486,66 +3506,67 @@ function __(e, { model: t, describe: n, unread: r }) {
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), t1(i.at(-1), e), i.push(e), o = s);
+		}), n1(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function e1(e, t, n, r) {
+function t1(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: g_(e),
+		key: __(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: g_(e),
+		key: __(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: g_(e),
+		key: __(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: g_(e),
+		key: __(e),
 		event: e,
 		text: i
 	};
 }
-function t1(e, t) {
+function n1(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var n1 = 120, r1 = 80;
-function i1({ model: e, describe: t = t_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = j(null), u = j(!0), d = j(0), f = j(0), p = L(n1), m = M(() => er(() => (e.parties.value, __(e.events.value, {
+var r1 = 120, i1 = 80;
+function a1({ model: e, describe: t = n_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = j(null), u = j(!0), d = j(0), f = j(0), p = L(r1), m = !!a, h = M(() => er(() => (e.parties.value, e1(m ? gh(e.events.value) : e.events.value, {
 		model: e,
 		describe: (n) => t(n, e),
 		unread: o
 	}))), [
 		e,
 		t,
-		o
-	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
+		o,
+		m
+	]), g = h.value.slice(-p.value), _ = g.length < h.value.length, v = () => {
 		let { current: e } = l;
 		e && u.current && (e.scrollTop = e.scrollHeight);
-	}, v = () => {
+	}, y = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += n1);
+		e && _ && (f.current = e.scrollHeight - e.scrollTop, p.value += r1);
 	};
 	return ct(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), ct(_), ct(() => void (cm.peek() ? Promise.resolve() : um ??= dm()), []), A(() => {
+	}, [p.value]), ct(v), ct(() => void (cm.peek() ? Promise.resolve() : um ??= dm()), []), A(() => {
 		let { current: e } = l;
 		if (!e) return;
-		let t = new ResizeObserver(_);
+		let t = new ResizeObserver(v);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
@@ -3557,8 +3578,8 @@ function i1({ model: e, describe: t = t_, whisper: n, author: r, original: i, cu
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < r1;
-			u.current = n || u.current && !t, e.scrollTop < r1 ? v() : u.current && p.value > n1 && (p.value = n1);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < i1;
+			u.current = n || u.current && !t, e.scrollTop < i1 ? y() : u.current && p.value > r1 && (p.value = r1);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3566,10 +3587,10 @@ function i1({ model: e, describe: t = t_, whisper: n, author: r, original: i, cu
 		children: Z("div", {
 			class: r ? "flow authored" : "flow",
 			children: [
-				g && Z("button", {
+				_ && Z("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: v,
+					onClick: y,
 					children: B("talk.earlier")
 				}),
 				Z("div", {
@@ -3578,7 +3599,7 @@ function i1({ model: e, describe: t = t_, whisper: n, author: r, original: i, cu
 					role: "log",
 					"aria-label": B("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => Z(a1, {
+					children: g.map((t) => Z(o1, {
 						row: t,
 						model: e,
 						whisper: n,
@@ -3592,9 +3613,9 @@ function i1({ model: e, describe: t = t_, whisper: n, author: r, original: i, cu
 		})
 	});
 }
-function a1({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function o1({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Z(l_, { at: e.at });
+		case "day": return Z(u_, { at: e.at });
 		case "new": return Z("p", {
 			class: "fresh",
 			children: B("talk.new")
@@ -3604,11 +3625,11 @@ function a1({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Z(h_, {
+		case "link": return Z(g_, {
 			event: e.event,
 			model: t
 		});
-		case "file": return Z(a_, {
+		case "file": return Z(o_, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3616,7 +3637,7 @@ function a1({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Z(f_, {
+		case "message": return Z(p_, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3627,17 +3648,17 @@ function a1({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/staff/time.ts
-var o1 = 5e3, s1 = I(G.now()), c1 = I(!0), l1 = I(G.now());
-function u1(e) {
+var s1 = 5e3, c1 = I(G.now()), l1 = I(!0), u1 = I(G.now());
+function d1(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		c1.value = Date.now() - (n || t) < o1, n && (l1.value = n + G.skew), c1.value && (s1.value = G.now());
+		l1.value = Date.now() - (n || t) < s1, n && (u1.value = n + G.skew), l1.value && (c1.value = G.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var d1 = (e) => Math.max(0, Math.floor((s1.value - Date.parse(e)) / 1e3)), f1 = [
+var f1 = (e) => Math.max(0, Math.floor((c1.value - Date.parse(e)) / 1e3)), p1 = [
 	{
 		page: "",
 		icon: nl,
@@ -3660,13 +3681,13 @@ var d1 = (e) => Math.max(0, Math.floor((s1.value - Date.parse(e)) / 1e3)), f1 = 
 		word: "page.responses",
 		isShown: () => cs.value || ls.value
 	}
-], p1 = (e) => new URL(e || ".", U).href, m1 = "holdfast-desk", h1 = "holdfast-beside", g1 = (e, t) => ({
-	href: `${p1(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? h1 : t === "" ? m1 : void 0
+], m1 = (e) => new URL(e || ".", U).href, h1 = "holdfast-desk", g1 = "holdfast-beside", _1 = (e, t) => ({
+	href: `${m1(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? g1 : t === "" ? h1 : void 0
 });
-function _1({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return A(() => u1(() => t.lastReceivedAt), [t]), A(() => {
-		e === "" && (window.name = m1);
+function e0({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return A(() => d1(() => t.lastReceivedAt), [t]), A(() => {
+		e === "" && (window.name = h1);
 	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -3675,17 +3696,17 @@ function _1({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 				"aria-label": H("page.all"),
 				children: [
 					Z(tl, { class: "mark" }),
-					f1.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...g1(e, t),
+					p1.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						..._1(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Z(n, { size: "large" }), Z("span", { children: H(r) })]
 					}, t)),
-					Z(t0, {})
+					Z(n0, {})
 				]
 			}),
 			a,
 			Z("footer", {
-				class: `status ${c1.value ? "" : "lost"}`,
+				class: `status ${l1.value ? "" : "lost"}`,
 				children: [
 					n,
 					Z("span", { class: "grow" }),
@@ -3699,26 +3720,26 @@ function _1({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(e0, { state: t.state.value })
+					Z(t0, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function e0({ state: e }) {
-	let t = ca(l1.value);
+function t0({ state: e }) {
+	let t = ca(u1.value);
 	return Z(x, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Z("span", { class: `dot ${c1.value ? "on" : ""}` }), H(c1.value ? "status.current" : "status.lost", { time: t })]
+		children: [Z("span", { class: `dot ${l1.value ? "on" : ""}` }), H(l1.value ? "status.current" : "status.lost", { time: t })]
 	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: c1.value ? "" : H("status.away")
+		children: l1.value ? "" : H("status.away")
 	})] });
 }
-function t0() {
+function n0() {
 	let e = J.value?.nick ?? J.value?.agent ?? "";
 	return Z("div", {
 		class: "self",
@@ -3747,40 +3768,40 @@ function t0() {
 	});
 }
 // src/staff/sso/popup.ts
-var n0 = "popup-", r0 = 500, i0 = () => window.parent !== window, a0 = () => window.open("", "_blank", "popup,width=520,height=680");
-function o0(e) {
+var r0 = "popup-", i0 = 500, a0 = () => window.parent !== window, o0 = () => window.open("", "_blank", "popup,width=520,height=680");
+function s0(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), r0);
+		}, i = setInterval(() => e.closed && n(null), i0);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var s0 = 45e3, c0 = 1e3, l0 = () => fs("GET /v1/sign-in", { timeoutMs: s0 });
-async function u0(e) {
+var c0 = 45e3, l0 = 1e3, u0 = () => fs("GET /v1/sign-in", { timeoutMs: c0 });
+async function d0(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function d0(e) {
+async function f0(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (i0()) return f0(e);
-	let t = await p0(e, W());
+	if (a0()) return p0(e);
+	let t = await m0(e, W());
 	return "reason" in t ? t : (os.set("sso", t.pending), location.assign(t.url), null);
 }
-async function f0(e) {
-	let t = a0();
+async function p0(e) {
+	let t = o0();
 	if (!t) return { reason: "blocked" };
-	let n = await p0(e, n0 + W());
+	let n = await m0(e, r0 + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await o0(t);
-	return r ? h0(r, n.pending, _s) : { reason: "denied" };
+	let r = await s0(t);
+	return r ? g0(r, n.pending, _s) : { reason: "denied" };
 }
-async function p0(e, t) {
-	let n = await l0().catch(() => null);
+async function m0(e, t) {
+	let n = await u0().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -3798,7 +3819,7 @@ async function p0(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await u0(a),
+		code_challenge: await d0(a),
 		code_challenge_method: "S256",
 		...ss.get("signedOut") ? { max_age: "0" } : {}
 	};
@@ -3808,7 +3829,7 @@ async function p0(e, t) {
 		pending: o
 	};
 }
-async function m0() {
+async function h0() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -3816,16 +3837,16 @@ async function m0() {
 	}(e)) return;
 	let t = os.get("sso");
 	os.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
-	let n = await h0(e, t, gs);
+	let n = await g0(e, t, gs);
 	n && os.set("ssoFailure", n), location.reload();
 }
-async function h0(e, t, n) {
+async function g0(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, c0)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, l0)
 	};
 	try {
 		return n(await fs("POST /v1/sign-in", {
@@ -3837,7 +3858,7 @@ async function h0(e, t, n) {
 				redirect: U.href,
 				device: ms()
 			},
-			timeoutMs: s0
+			timeoutMs: c0
 		})), ss.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof q) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
@@ -3847,7 +3868,7 @@ async function h0(e, t, n) {
 	}
 }
 // src/staff/sso/i18n.ts
-var g0 = {
+var _0 = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -3861,7 +3882,7 @@ var g0 = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, _0 = {
+}, ev = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -3875,11 +3896,11 @@ var g0 = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, ev = ci(g0, { de: async () => ({ default: _0 }) }), tv = (e) => e && {
-	text: ev(e.reason),
+}, tv = ci(_0, { de: async () => ({ default: ev }) }), nv = (e) => e && {
+	text: tv(e.reason),
 	detail: e.detail
 };
-function nv() {
+function rv() {
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
@@ -3887,34 +3908,34 @@ function nv() {
 			children: [
 				Z(tl, { class: "mark" }),
 				Z("h1", { children: H("signIn.title") }),
-				Z(rv, {})
+				Z(iv, {})
 			]
 		})
 	});
 }
-function rv() {
+function iv() {
 	let { value: e } = L(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return A(() => {
-		e && m0();
+		e && h0();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: ev("finishing")
-	}) : Z(iv, {});
+		children: tv("finishing")
+	}) : Z(av, {});
 }
-function iv() {
+function av() {
 	let e = L(ss.get("methods")), t = L(null);
 	A(() => {
-		t.value = tv(function() {
+		t.value = nv(function() {
 			let e = os.get("ssoFailure");
 			return os.remove("ssoFailure"), e;
-		}()), uo(l0).then((t) => {
+		}()), uo(u0).then((t) => {
 			ss.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = us.value, i = r && (r === "sign_out_unconfirmed" ? ev("unconfirmed") : lf({ code: r })), a = Z(av, {
+	let n = e.value?.providers ?? [], r = us.value, i = r && (r === "sign_out_unconfirmed" ? tv("unconfirmed") : lf({ code: r })), a = Z(ov, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -3929,20 +3950,20 @@ function iv() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = tv(await d0(e)),
-			children: ev("continue", { title: n })
+			onClick: async () => t.value = nv(await f0(e)),
+			children: tv("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: ev("or")
+			children: tv("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: ev("admins")
+			children: tv("admins")
 		}), a] }) : a
 	] });
 }
-function av({ isMain: e, onTrouble: t }) {
+function ov({ isMain: e, onTrouble: t }) {
 	let n = L(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
@@ -3986,10 +4007,10 @@ function av({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/socket.ts
-var ov = {
+var sv = {
 	before: 18e5,
 	retry: 6e4
-}, sv = 2 ** 31 - 1, cv = class {
+}, cv = 2 ** 31 - 1, lv = class {
 	constructor(e, t) {
 		K(this, "state", I("connecting")), K(this, "models", I(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new ho({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
@@ -4025,7 +4046,7 @@ var ov = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new mg({
+		let a = new hg({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === J.value?.agent,
@@ -4102,7 +4123,7 @@ var ov = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(sv, Math.max(0, t - Math.min(ov.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(cv, Math.max(0, t - Math.min(sv.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -4115,27 +4136,27 @@ var ov = {
 				});
 			} catch (e) {
 				if (!(e instanceof q) || !e.retryable) return;
-				await io(ov.retry);
+				await io(sv.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/describeCenter.ts
-function lv(e, t) {
+function uv(e, t) {
 	switch (e.type) {
-		case "identified": return _v(e, t);
+		case "identified": return ey(e, t);
 		case "consult_requested": {
-			let n = fv(e, t), r = H(`event.invited.${e.mode}`, {
+			let n = pv(e, t), r = H(`event.invited.${e.mode}`, {
 				from: n,
-				to: dv(e.target)
+				to: fv(e.target)
 			});
 			return e.note ? `${r}: ${R(e.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return mv(e, t)?.mode === "consult" ? H("event.consultBegan", { name: X(e.agent) }) : null;
-		case "consult_ended": return ty(e, t);
+		case "consult_accepted": return hv(e, t)?.mode === "consult" ? H("event.consultBegan", { name: X(e.agent) }) : null;
+		case "consult_ended": return ny(e, t);
 		case "parked": {
 			let t = H(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: la(e.due) });
 			return e.workbin ? `${t} (${hc(e.workbin)})` : t;
@@ -4146,38 +4167,38 @@ function lv(e, t) {
 			return H(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
 		}
 		case "reply_deadline_missed": return H(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		default: return e.type, uv(e, t);
+		default: return e.type, dv(e, t);
 	}
 }
-function uv(e, t) {
+function dv(e, t) {
 	if (e.type === "assigned" && e.via) return H(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: X(e.agent) });
-	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && hv(e, t)) || e.type === "joined" && gv(e.party, t) || e.type === "left" && gv(t.party(e.party), t)) return null;
+	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && gv(e, t)) || e.type === "joined" && _v(e.party, t) || e.type === "left" && _v(t.party(e.party), t)) return null;
 }
-var dv = (e) => R("agent" in e ? X(e.agent) : ac(e.queue));
-function fv({ by: e, by_staff: t, by_integration: n }, r) {
+var fv = (e) => R("agent" in e ? X(e.agent) : ac(e.queue));
+function pv({ by: e, by_staff: t, by_integration: n }, r) {
 	return R(r.party(e)?.nick || (t ? X(t) : n) || H("role.system"));
 }
-function pv(e, t, n) {
+function mv(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
 }
-var mv = ({ consult: e }, t) => pv(t, "consult_requested", ({ seq: t }) => t === e), hv = ({ seq: e }, t) => pv(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, gv = (e, t) => e?.audience === "staff" && pv(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
-function _v(e, t) {
-	let n = pv(t, "identified", ({ seq: t }) => t < e.seq);
+var hv = ({ consult: e }, t) => mv(t, "consult_requested", ({ seq: t }) => t === e), gv = ({ seq: e }, t) => mv(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, _v = (e, t) => e?.audience === "staff" && mv(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
+function ey(e, t) {
+	let n = mv(t, "identified", ({ seq: t }) => t < e.seq);
 	return n ? n.contact_id === e.contact_id ? null : H("event.relinked") : H(e.verified ? "event.identifiedVerified" : "event.identified");
 }
-var ey = {
+var ty = {
 	declined: "event.invitationDeclined",
 	timed_out: "event.invitationTimedOut",
 	unavailable: "event.invitationUnavailable"
 };
-function ty(e, t) {
-	let n = mv(e, t);
+function ny(e, t) {
+	let n = hv(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
-	let r = pv(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? H("event.consultEnded", { name: X(r.agent) }) : null : H(ey[e.why] ?? "event.invitationCancelled", { name: dv(n.target) });
+	let r = mv(t, "consult_accepted", ({ consult: t }) => t === e.consult);
+	return r ? n.mode === "consult" ? H("event.consultEnded", { name: X(r.agent) }) : null : H(ty[e.why] ?? "event.invitationCancelled", { name: fv(n.target) });
 }
 // src/conversation/staff.ts
-var ny = (e, t) => {
+var ry = (e, t) => {
 	switch (e.type) {
 		case "queued": return H("event.queued", { queue: e.queue });
 		case "offered": return H("event.offered", { agent: e.agent });
@@ -4185,22 +4206,22 @@ var ny = (e, t) => {
 		case "concluded": return H("event.concluded", { agent: e.agent });
 		case "transferred": return H("event.transferred", { to: Object.values(e.to).join() });
 		case "disposition": return H("event.disposition", { code: e.code });
-		case "data": return H("event.data", { data: ry(e.set) });
+		case "data": return H("event.data", { data: iy(e.set) });
 		case "idle_alert": return H("event.idle");
 		case "stopped": return H("event.stopped");
-		default: return e.type, t_(e, t);
+		default: return e.type, n_(e, t);
 	}
-}, ry = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${R(String(t))}`).join(", "), iy = (e) => H("talk.original", { time: V(e) });
-function ay(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? R(r) : e_(n);
+}, iy = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${R(String(t))}`).join(", "), ay = (e) => H("talk.original", { time: V(e) });
+function oy(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? R(r) : t_(n);
 	return e.type === "note" ? n || r ? H("event.noteFrom", { name: i }) : H("event.note") : typeof e.audience == "object" ? H("event.toOne", {
 		name: i,
-		only: e_(t.party(e.audience.only))
+		only: t_(t.party(e.audience.only))
 	}) : e.audience === "staff" ? H("event.toColleagues", { name: i }) : e.audience === "supervisors" ? H("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describe.ts
-var oy = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
-function sy(e, t) {
+var sy = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
+function cy(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
@@ -4216,7 +4237,7 @@ function sy(e, t) {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: uc(n.step, oy(t)) }
+				to: { step: uc(n.step, sy(t)) }
 			} : {
 				...e,
 				to: "agent" in n ? { agent: X(n.agent) } : { queue: ac(n.queue) }
@@ -4229,21 +4250,21 @@ function sy(e, t) {
 		default: return e;
 	}
 }
-var cy = ["offered", "assigned"], ly = (e, t) => {
-	let n = lv(e, t);
-	return n === void 0 ? cy.includes(e.type) ? null : ny(sy(e, t), t) : n;
+var ly = ["offered", "assigned"], uy = (e, t) => {
+	let n = uv(e, t);
+	return n === void 0 ? ly.includes(e.type) ? null : ry(cy(e, t), t) : n;
 };
-function uy({ by: e, by_staff: t, by_integration: n }, r) {
+function dy({ by: e, by_staff: t, by_integration: n }, r) {
 	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? X(t) : n);
 	return [a !== "flow" && o && R(o), H(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/record.ts
-async function dy(e, t = "") {
+async function fy(e, t = "") {
 	let { events: n } = await fs("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new mg({
+	}), r = new hg({
 		session: e,
 		store: new as("sessionStorage", "holdfast.past."),
 		isMe: (e) => e.agent === J.peek()?.agent,
@@ -4256,17 +4277,17 @@ async function dy(e, t = "") {
 	return r;
 }
 // src/staff/address.ts
-function fy() {
+function py() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var py = I(fy());
-addEventListener("popstate", () => py.value = fy());
-function my(e, { step: t = !1 } = {}) {
+var my = I(py());
+addEventListener("popstate", () => my.value = py());
+function hy(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...py.peek(),
+		...my.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), py.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), my.value = Object.fromEntries(n);
 }
-export { $, ls as $t, _m as A, ai as An, dl as At, lf as B, lt as Bn, fc as Bt, ig as C, sa as Cn, ad as Ct, ph as D, z as Dn, ou as Dt, _h as E, B as En, ol as Et, mf as F, rn as Fn, _u as Ft, ef as G, pe as Gn, sc as Gt, af as H, ct as Hn, lc as Ht, df as I, er as In, sl as It, ud as J, pc as Jt, md as K, cc as Kt, uf as L, ar as Ln, el as Lt, sp as M, L as Mn, su as Mt, ip as N, ii as Nn, mu as Nt, pm as O, ci as On, ru as Ot, tp as P, on as Pn, pl as Pt, sd as Q, fs as Qt, pf as R, I as Rn, Z as Rt, hg as S, la as Sn, tu as St, hh as T, V as Tn, nu as Tt, nf as U, A as Un, ic as Ut, sf as V, j as Vn, Y as Vt, rf as W, x as Wn, ac as Wt, dd as X, hc as Xt, ld as Y, dc as Yt, cd as Z, mc as Zt, u1 as _, ca as _n, rl as _t, ly as a, as as an, uu as at, i1 as b, ua as bn, cl as bt, dv as c, K as cn, eu as ct, e0 as d, U as dn, fu as dt, cs as en, od as et, _1 as f, W as fn, nd as ft, c1 as g, H as gn, gu as gt, l1 as h, _a as hn, hl as ht, uy as i, ec as in, hu as it, cp as j, di as jn, rd as jt, hm as k, R as kn, td as kt, cv as l, G as ln, pu as lt, g1 as m, to as mn, gl as mt, py as n, ps as nn, ll as nt, iy as o, q as on, ml as ot, p1 as p, io as pn, id as pt, gd as q, oc as qt, dy as r, rc as rn, ed as rt, ay as s, uo as sn, iu as st, my as t, J as tn, cu as tt, nv as u, ro as un, al as ut, s1 as v, fa as vn, ul as vt, eg as w, pa as wn, lu as wt, n_ as x, ha as xn, fl as xt, d1 as y, ma as yn, au as yt, ff as z, M as zn, X as zt };
+export { $, ls as $t, _m as A, ai as An, dl as At, lf as B, lt as Bn, fc as Bt, ag as C, sa as Cn, ad as Ct, ph as D, z as Dn, ou as Dt, eg as E, B as En, ol as Et, mf as F, rn as Fn, _u as Ft, ef as G, pe as Gn, sc as Gt, af as H, ct as Hn, lc as Ht, df as I, er as In, sl as It, ud as J, pc as Jt, md as K, cc as Kt, uf as L, ar as Ln, el as Lt, sp as M, L as Mn, su as Mt, ip as N, ii as Nn, mu as Nt, pm as O, ci as On, ru as Ot, tp as P, on as Pn, pl as Pt, sd as Q, fs as Qt, pf as R, I as Rn, Z as Rt, gg as S, la as Sn, tu as St, hh as T, V as Tn, nu as Tt, nf as U, A as Un, ic as Ut, sf as V, j as Vn, Y as Vt, rf as W, x as Wn, ac as Wt, dd as X, hc as Xt, ld as Y, dc as Yt, cd as Z, mc as Zt, d1 as _, ca as _n, rl as _t, uy as a, as as an, uu as at, a1 as b, ua as bn, cl as bt, fv as c, K as cn, eu as ct, t0 as d, U as dn, fu as dt, cs as en, od as et, e0 as f, W as fn, nd as ft, l1 as g, H as gn, gu as gt, u1 as h, _a as hn, hl as ht, dy as i, ec as in, hu as it, cp as j, di as jn, rd as jt, hm as k, R as kn, td as kt, lv as l, G as ln, pu as lt, _1 as m, to as mn, gl as mt, my as n, ps as nn, ll as nt, ay as o, q as on, ml as ot, m1 as p, io as pn, id as pt, gd as q, oc as qt, fy as r, rc as rn, ed as rt, oy as s, uo as sn, iu as st, hy as t, J as tn, cu as tt, rv as u, ro as un, al as ut, c1 as v, fa as vn, ul as vt, tg as w, pa as wn, lu as wt, r_ as x, ha as xn, fl as xt, f1 as y, ma as yn, au as yt, ff as z, M as zn, X as zt };

@@ -9,6 +9,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Event } from "../../api/index.ts";
 import { t } from "../../i18n/index.ts";
 import type { Reply } from "../content/RichContent.tsx";
+import { withoutRetracted } from "../events.ts";
 import { SharedFile } from "../files/SharedFile.tsx";
 import type { ConversationModel } from "../model.ts";
 import { loadMarkdown } from "../text/Text.tsx";
@@ -60,13 +61,15 @@ export function Timeline({
   const top = useRef(0);
   const fromEnd = useRef(0);
   const shown = useSignal(PAGE_ROWS);
+  const isCustomer = !!customer;
   const all = useMemo(
     () =>
       computed(() => {
         model.parties.value;
-        return rows(model.events.value, { model, describe: (event) => describe(event, model), unread });
+        const events = isCustomer ? withoutRetracted(model.events.value) : model.events.value;
+        return rows(events, { model, describe: (event) => describe(event, model), unread });
       }),
-    [model, describe, unread],
+    [model, describe, unread, isCustomer],
   );
   const list = all.value.slice(-shown.value);
   const hasMore = list.length < all.value.length;

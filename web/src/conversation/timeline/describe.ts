@@ -35,6 +35,8 @@ export const describeForCustomer: DescribeEvent = (event, model) => {
       return about("talk.away", event.party);
     case "back":
       return about("talk.back", event.party);
+    case "message_deleted":
+      return t("talk.retracted");
     case "closed":
       return t(CLOSE_TEXTS[event.why] ?? "talk.ended");
     case "notice":

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Event } from "../../api/index.ts";
 import { isSend } from "../composer/keys.ts";
+import { withoutRetracted } from "../events.ts";
 import { rows } from "./rows.ts";
 
 const model = { isMine: (by: number | undefined) => by === 1, party: () => undefined };
@@ -21,6 +22,18 @@ test("only the last message of a run shows an avatar and a time", () => {
     },
   );
   expect(run.flatMap((row) => (row.kind === "message" ? [row.last] : []))).toEqual([false, true, true]);
+});
+
+test("a retraction takes the place of its message, also if that is no longer sent", () => {
+  const at = "2026-12-24T12:00:00";
+  const retraction: Event = { seq: 5, at, type: "message_deleted", of: 3, audience: "all" };
+  for (const seqs of [
+    [2, 3, 4],
+    [2, 4],
+  ]) {
+    const shown = withoutRetracted([...seqs.map((seq) => message(seq, 2, at)), retraction]);
+    expect(shown.map(({ seq, type }) => `${seq} ${type}`)).toEqual(["2 message", "3 message_deleted", "4 message"]);
+  }
 });
 
 test("the first unread event is marked once", () => {

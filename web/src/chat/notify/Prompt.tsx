@@ -1,0 +1,43 @@
+/** Pages with one button instead of a conversation: allowing notifications, and stopping resume emails. */
+
+import { type ReadonlySignal, useSignal } from "@preact/signals";
+import type { ServiceShown } from "../../api/index.ts";
+import { t } from "../../i18n/index.ts";
+import { displayTitle } from "../../i18n/names.ts";
+import { call, withRetry } from "../../transport/index.ts";
+import { Button } from "../../ui/index.tsx";
+import { asked } from "../asked.ts";
+import { browserPush } from "./push.ts";
+
+/** Nothing happens before the click, because mail scanners open links. */
+export function Prompt({ service: { value: service } }: { service: ReadonlySignal<ServiceShown | null> }) {
+  const result = useSignal<"ask" | "done" | "failed">("ask");
+  const { unsubscribe } = asked;
+  const topic = unsubscribe ? "emails" : "notify";
+  const title = asked.title || displayTitle(asked.service, service?.title);
+  const act = async () => {
+    if (!unsubscribe) return browserPush.value?.subscribeForOpener(service?.vapid_key ?? "");
+    const { session, token } = unsubscribe;
+    await withRetry(() => call("POST /v1/sessions/{session}/unsubscribe", { path: { session }, query: { token } }));
+  };
+  document.title = title;
+  return (
+    <main class="chat prompt">
+      <h1 dir="auto">{title}</h1>
+      <p role="status">{t(`${topic}.${result.value}`)}</p>
+      <Button
+        primary
+        hidden={result.value === "done"}
+        disabled={!unsubscribe && !browserPush.value}
+        onClick={() =>
+          act().then(
+            () => (result.value = "done"),
+            () => (result.value = "failed"),
+          )
+        }
+      >
+        {t(`${topic}.button`)}
+      </Button>
+    </main>
+  );
+}

@@ -1,0 +1,90 @@
+/** "Notify me": remembers the customer's choice, and registers this browser with each of their conversations. */
+
+import { effect, type ReadonlySignal, signal } from "@preact/signals";
+import type { ServiceShown } from "../../api/index.ts";
+import { call, type Problem, type Store, uid, withRetry } from "../../transport/index.ts";
+import { asked, isFramed } from "../asked.ts";
+import type { Created } from "../visit.ts";
+import type { Subscription } from "./subscription.ts";
+
+interface Choice {
+  device: string;
+  /** The VAPID key that the subscription is for. */
+  key: string;
+  subscription: Subscription;
+}
+
+const NAME = `push.${asked.service}`;
+
+/** Null until it is loaded, and if the server or the browser has no Web Push. */
+export const browserPush = signal<typeof import("./subscription.ts") | null>(null);
+
+/** Loads it in advance, because a browser shows its prompt only directly after a click. */
+export async function loadPush(service: ServiceShown | null): Promise<void> {
+  if (service?.vapid_key && "PushManager" in window) browserPush.value = await import("./subscription.ts");
+}
+
+export class Push {
+  readonly choice = signal<Choice | null>(null);
+  readonly hasFailed = signal(false);
+  private readonly store: Store;
+  private key = "";
+  private visit: Created | null = null;
+  /** Requests run in order, so that the customer's last choice counts. */
+  private requests: Promise<unknown> = Promise.resolve();
+
+  constructor(store: Store, service: ReadonlySignal<ServiceShown | null>) {
+    this.store = store;
+    this.choice.value = store.get(NAME);
+    effect(() => {
+      this.key = service.value?.vapid_key ?? "";
+      if (service.value && this.choice.peek()?.key !== this.key) this.choose(null);
+    });
+  }
+
+  /** Registers for this conversation, if the customer wants notifications. */
+  follow(visit: Created): void {
+    this.visit = visit;
+    const choice = this.choice.peek();
+    if (choice) this.send(choice, true);
+  }
+
+  async toggle(): Promise<void> {
+    const [previous, browser, { key }] = [this.choice.value, browserPush.value, this];
+    this.hasFailed.value = false;
+    if (previous) {
+      this.choose(null);
+      return this.send(previous, false);
+    }
+    try {
+      const subscription = await (isFramed ? browser?.subscribeInWindow() : browser?.subscribe(key));
+      if (subscription) this.choose({ device: uid(), key, subscription });
+      if (this.visit) this.follow(this.visit);
+    } catch {
+      this.hasFailed.value = true;
+    }
+  }
+
+  private choose(choice: Choice | null): void {
+    this.choice.value = choice;
+    if (choice) this.store.set(NAME, choice);
+    else this.store.remove(NAME);
+  }
+
+  private send({ device, subscription }: Choice, isOn: boolean): void {
+    if (!this.visit) return;
+    const options = { token: this.visit.token, path: { session: this.visit.session, device } };
+    const request = () =>
+      isOn
+        ? call("PUT /v1/sessions/{session}/push/{device}", { ...options, body: { kind: "web", ...subscription } })
+        : call("DELETE /v1/sessions/{session}/push/{device}", options);
+    this.requests = this.requests
+      .then(() => withRetry(request))
+      .catch(({ status }: Problem) => {
+        // Other errors mean that the conversation has ended.
+        if (status !== 422) return;
+        this.choose(null);
+        this.hasFailed.value = true;
+      });
+  }
+}
