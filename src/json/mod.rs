@@ -10,6 +10,8 @@ pub mod enums;
 pub mod errors;
 pub mod event;
 pub mod frames;
+pub mod gms;
+pub mod push;
 pub mod responses;
 pub mod schema;
 #[cfg(test)]

@@ -98,7 +98,7 @@ pub(super) async fn send(shared: &Shared, post: Post) -> Result<Response, Failur
     })
 }
 
-async fn read_body(response: &mut reqwest::Response) -> reqwest::Result<Option<Vec<u8>>> {
+pub(super) async fn read_body(response: &mut reqwest::Response) -> reqwest::Result<Option<Vec<u8>>> {
     let mut body = Vec::new();
     while let Some(chunk) = response.chunk().await? {
         if body.len() + chunk.len() > RESPONSE_BYTES {
@@ -128,7 +128,7 @@ fn error_code(post: &Post, headers: &HeaderMap, body: &[u8]) -> Option<String> {
 }
 
 /// Reads `retry-after-ms`, or else `Retry-After` as seconds or as an HTTP date.
-fn retry_after(headers: &HeaderMap, now: Time) -> Option<Duration> {
+pub(super) fn retry_after(headers: &HeaderMap, now: Time) -> Option<Duration> {
     let header = |name: &str| headers.get(name)?.to_str().ok().map(str::trim);
     let number = |text: &str, per_second: f64| {
         Duration::try_from_secs_f64(text.parse::<f64>().ok()? / per_second).ok()

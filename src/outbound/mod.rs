@@ -1,6 +1,7 @@
 //! Requests to the bots, webhooks and SMTP server that the configuration names. Every request has a deadline,
 //! every destination its own concurrency limit, and every failed request is logged once. Never decides what
-//! follows from a response, and a conversation never determines where a request goes.
+//! follows from a response, and a conversation never determines a request's host, except among the
+//! allowed Web Push services.
 
 pub mod bots;
 mod circuit_breaker;
@@ -9,6 +10,8 @@ mod email;
 mod failure;
 mod http;
 pub mod http_client;
+pub mod link;
+pub mod push;
 mod retry;
 mod signature;
 mod transcript;
@@ -47,6 +50,8 @@ struct Shared {
     deliveries: delivery::Destinations,
     aws_credentials: bots::lex::EnvironmentCredentials,
     smtp_token: email::oauth::TokenCache,
+    push_credentials: push::Credentials,
+    seal: link::SealLink,
 }
 
 #[derive(PartialEq, Eq, Hash)]
@@ -66,7 +71,7 @@ struct Context<'a> {
 impl Outbound {
     /// Opens no connection yet.
     #[must_use]
-    pub fn new(runtime: Arc<dyn Runtime>) -> Self {
+    pub fn new(runtime: Arc<dyn Runtime>, seal: link::SealLink) -> Self {
         Self(Arc::new(Shared {
             runtime,
             client: LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT)),
@@ -74,6 +79,8 @@ impl Outbound {
             deliveries: delivery::Destinations::default(),
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
             smtp_token: email::oauth::TokenCache::default(),
+            push_credentials: push::Credentials::default(),
+            seal,
         }))
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn sign_as(id: &str, now: Time, post: Post, secrets: &SigningSecrets)
         .header("webhook-signature", &signatures)
 }
 
-fn signature(secret: &str, content: &str) -> Result<String, Failure> {
+pub(super) fn signature(secret: &str, content: &str) -> Result<String, Failure> {
     let key = secret.strip_prefix("whsec_").and_then(|key| KEY_ENCODING.decode(key).ok());
     let key = key
         .filter(|key| !key.is_empty())

@@ -94,7 +94,7 @@ class Document:
             assert media_type in content, f"{route}: undocumented media type {media_type!r} with {status}"
             if media_type.endswith("json"):
                 self.validate(content[media_type]["schema"], json.loads(response.read()))
-        if response.is_success:
+        if not response.is_error:
             self.succeeded.add(route)
 
 

@@ -9,6 +9,7 @@ import asynchronous
 import capacity
 import collaboration
 import contacts
+import notifications
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from moderation import blocking_and_retraction
 from openapi_spec_validator import OpenAPIV31SpecValidator
@@ -203,6 +204,7 @@ class Documents(unittest.TestCase):
         with node(all_documents, contacts.CONFIGURATION) as listeners:
             contacts.tour(listeners)
         asynchronous.tour(all_documents)
+        notifications.tour(all_documents)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use super::sections::Center;
 use super::sections::contacts::Contacts;
 use super::sections::integrations::Subscription;
-use super::sections::messaging::Channel;
+use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
 use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::service::Service;
 use super::sections::staff::agent::Agent;
@@ -25,6 +25,25 @@ pub fn meant<'a, T>(all: &'a BTreeMap<String, T>, typed: &str) -> Option<(&'a St
 }
 
 impl Center {
+    /// What the public API may know about push, on a node or an edge.
+    #[must_use]
+    pub fn public_push(&self, derive: DeriveVapidKey) -> PublicPush {
+        let Some(Push { web, fcm, apns, custom }) = &self.push else {
+            return self.relayed_push.clone().unwrap_or_default();
+        };
+        let services = [
+            ("web", web.is_some()),
+            ("fcm", fcm.is_some()),
+            ("apns", apns.is_some()),
+            ("custom", custom.is_some()),
+        ];
+        PublicPush {
+            services: services.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name).into()).collect(),
+            hosts: web.as_ref().map(|web| web.hosts.clone()).unwrap_or_default(),
+            vapid_key: web.as_ref().and_then(|web| derive(&web.key)),
+        }
+    }
+
     /// A channel, even if this node cannot read its secrets. Use it for rules, and `channels` for requests.
     #[must_use]
     pub fn configured_channel(&self, name: &str) -> Option<&Channel> {

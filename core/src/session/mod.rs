@@ -45,6 +45,7 @@ pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};
 pub use state::center::park::{ParkStage, Parking};
 pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};
+pub use state::messaging::notify::PUSH_WHILE_PRESENT;
 pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,

@@ -3,6 +3,7 @@
 
 mod events;
 pub mod files;
+pub(super) mod notifications;
 pub mod ops;
 mod services;
 pub mod sessions;
@@ -19,5 +20,6 @@ pub fn routes() -> Routes {
         .merge(events::routes())
         .merge(socket::routes())
         .merge(files::routes())
+        .merge(notifications::routes())
         .merge(super::acts::routes(Surface::Public))
 }

@@ -14,6 +14,7 @@ use crate::edge::http::Params;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
+use crate::outbound::push::vapid_key;
 
 pub(super) fn routes() -> Routes {
     handlers![show]
@@ -47,6 +48,10 @@ struct ServiceJson<'a> {
     /// Present if the customer can reopen a closed conversation.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     reopen: bool,
+    /// Present if Web Push is available: the `applicationServerKey` to subscribe with, in base64url.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    vapid_key: Option<String>,
 }
 
 /// One field of the form.
@@ -97,6 +102,7 @@ async fn show(
         identity: !service.anonymous,
         is_async: service.asynchronous.enabled,
         reopen: service.asynchronous.reopens(),
+        vapid_key: center.public_push(vapid_key).vapid_key,
     };
     Ok(Json(body).into_response())
 }

@@ -236,6 +236,9 @@ async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem
 #[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions",
     responses((status = 201, body = Entered)))]
 async fn renew(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
+    if caller.is_resumed {
+        return super::notifications::resumed(&shared, caller.session, caller.party).await;
+    }
     let summary = shared.router.summary(caller.who(), caller.session).await?;
     let receipt = Receipt {
         seq: summary.seq,
@@ -261,6 +264,9 @@ async fn reopen(
     Address(address): Address,
     caller: Customer,
 ) -> Result<Response, Problem> {
+    if caller.is_resumed {
+        return Err(Code::NotAllowed.into());
+    }
     shared.creations.count(address)?;
     let request = Request::Reopen { session: caller.session, party: caller.party };
     let (session, receipt) = shared.router.send(request).await?.into_reopened()?;

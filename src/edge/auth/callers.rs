@@ -27,6 +27,8 @@ pub struct Customer {
     pub party: PartyId,
     /// Until when the token is good.
     pub expires: Time,
+    /// Whether the token came from a resume link, which opens only this conversation.
+    pub is_resumed: bool,
 }
 
 impl Customer {
@@ -44,13 +46,14 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         let path = session_of(parts, shared).await?;
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
         let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
-        let Claim::Customer { session, party } = claim else {
+        let is_resumed = matches!(claim, Claim::Resumed { .. });
+        let (Claim::Customer { session, party } | Claim::Resumed { session, party }) = claim else {
             return Err(Code::TokenInvalid.into());
         };
         if session != path {
             return Err(Code::WrongSession.into());
         }
-        Ok(Self { session, party, expires })
+        Ok(Self { session, party, expires, is_resumed })
     }
 }
 

@@ -8,6 +8,7 @@ pub mod callers;
 pub mod creations;
 pub mod identity;
 pub mod keys;
+pub mod links;
 pub mod oidc;
 pub mod password;
 pub mod token;

@@ -22,6 +22,9 @@ const CUSTOMER: u8 = b'c';
 const STAFF: u8 = b's';
 const INVITATION: u8 = b'i';
 const FILE: u8 = b'f';
+const RESUME: u8 = b'r';
+const RESUMED: u8 = b'm';
+const UNSUBSCRIBE: u8 = b'u';
 
 /// What a token says.
 #[derive(Clone, PartialEq, Eq)]
@@ -53,6 +56,12 @@ pub enum Claim {
     },
     /// The right to have one file.
     File(SharedFile),
+    /// A resume link, which is exchanged for [`Self::Resumed`].
+    Resume { session: SessionId, party: PartyId },
+    /// As [`Self::Customer`], without the right to reopen the conversation.
+    Resumed { session: SessionId, party: PartyId },
+    /// The right to stop a conversation's resume emails.
+    Unsubscribe { session: SessionId, party: PartyId },
 }
 
 /// A file, as a link to it says.
@@ -81,6 +90,9 @@ impl std::fmt::Debug for Claim {
             Self::Staff { .. } => "Staff",
             Self::Invitation { .. } => "Invitation",
             Self::File(_) => "File",
+            Self::Resume { .. } => "Resume",
+            Self::Resumed { .. } => "Resumed",
+            Self::Unsubscribe { .. } => "Unsubscribe",
         })
     }
 }
@@ -172,10 +184,16 @@ fn write(claim: &Claim, expires: Time) -> Vec<u8> {
         Claim::Staff { .. } => STAFF,
         Claim::Invitation { .. } => INVITATION,
         Claim::File(_) => FILE,
+        Claim::Resume { .. } => RESUME,
+        Claim::Resumed { .. } => RESUMED,
+        Claim::Unsubscribe { .. } => UNSUBSCRIBE,
     });
     out.extend_from_slice(&expires.0.to_be_bytes());
     match claim {
-        Claim::Customer { session, party } => {
+        Claim::Customer { session, party }
+        | Claim::Resume { session, party }
+        | Claim::Resumed { session, party }
+        | Claim::Unsubscribe { session, party } => {
             out.extend_from_slice(&session.0);
             out.extend_from_slice(&party.0.to_be_bytes());
         }
@@ -246,10 +264,16 @@ fn read(body: &[u8]) -> Option<(Claim, Time)> {
     let (kind, mut rest) = body.split_first()?;
     let expires = Time(u64::from_be_bytes(take(&mut rest)?));
     let claim = match *kind {
-        CUSTOMER => Claim::Customer {
-            session: SessionId(take(&mut rest)?),
-            party: PartyId(u32::from_be_bytes(take(&mut rest)?)),
-        },
+        CUSTOMER | RESUME | RESUMED | UNSUBSCRIBE => {
+            let (session, party) =
+                (SessionId(take(&mut rest)?), PartyId(u32::from_be_bytes(take(&mut rest)?)));
+            match *kind {
+                RESUME => Claim::Resume { session, party },
+                RESUMED => Claim::Resumed { session, party },
+                UNSUBSCRIBE => Claim::Unsubscribe { session, party },
+                _ => Claim::Customer { session, party },
+            }
+        }
         STAFF => Claim::Staff {
             password: u64::from_be_bytes(take(&mut rest)?),
             agent: AgentId(take_text(&mut rest)?),

@@ -1,24 +1,19 @@
 //! `messageType` and `eventAttributes` of a customer's message: they come back as they were sent, and where they name a question, the message
 //! is its answer. Never keeps anything for a plain text.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::chat::Chat;
 use super::form::Form;
 use super::position;
 use crate::edge::ApiState;
 use crate::json::errors::Problem;
+use crate::json::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
 use crate::session::content::{Answer, Rich};
 use crate::session::event::EventKind;
 use crate::shard::api::RequestError;
-
-const TYPE: &str = "messageType";
-const ATTRIBUTES: &str = "eventAttributes";
-/// The type of a message that names none.
-const TEXT: &str = "text";
 
 /// What is kept beside the text of a message.
 pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Result<Option<Rich>, Problem> {
@@ -34,22 +29,6 @@ pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Re
     let kept: BTreeMap<_, _> =
         both.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
     Ok((!kept.is_empty()).then_some(Rich::Attributes(kept)))
-}
-
-/// The type and the attributes that a message was sent with.
-pub fn sent(rich: Option<&Rich>) -> (Cow<'static, str>, Option<Value>) {
-    match rich {
-        Some(Rich::Attributes(kept)) => (
-            kept.get(TYPE).map_or(TEXT.into(), |kind| kind.clone().into()),
-            kept.get(ATTRIBUTES).and_then(|text| serde_json::from_str(text).ok()),
-        ),
-        Some(Rich::Answer(answer)) => (TEXT.into(), Some(relating_to(position::index(answer.to)))),
-        Some(Rich::Content(_) | Rich::Template(_)) | None => (TEXT.into(), None),
-    }
-}
-
-fn relating_to(index: u64) -> Value {
-    json!({"general-properties": {"related-event-id": index.to_string()}})
 }
 
 /// The event that attributes name, if they say nothing else.

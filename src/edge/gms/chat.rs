@@ -9,19 +9,18 @@ use super::position;
 use crate::edge::ApiState;
 use crate::edge::auth::token::Claim;
 use crate::json::errors::{Code, Problem};
+use crate::json::gms;
 use crate::limits::PAGE_EVENTS;
 use crate::session::Phase;
 use crate::session::event::Actor;
 use crate::session::refusal::Refusal;
-use crate::shard::api::{EventPage, PartyInfo, Principal, RequestError, place};
+use crate::shard::api::{EventPage, PartyInfo, Principal, RequestError};
 use crate::types::{PartyId, Seq, SessionId};
 
 /// Life of a key, milliseconds (30 days): some clients keep the first one for as long as they talk.
 const KEY: u64 = 30 * 24 * 3_600_000;
 /// A key that is so much older is replaced, milliseconds.
 const RENEWED_AFTER: u64 = 24 * 3_600_000;
-/// What the digits of `alias` are made from: the usual number of shards.
-const SHARDS: u16 = 256;
 
 /// A customer's stay in a conversation, as its key proves it.
 #[derive(Clone, Debug)]
@@ -68,12 +67,10 @@ impl Chat {
 
     /// An answer that says nothing yet.
     pub fn answer(&self, next_position: u64) -> Answer {
-        let half = self.session.0.last_chunk::<8>().copied().unwrap_or_default();
-        let user = u64::from_be_bytes(half) ^ u64::from(self.party.0);
         Answer {
             chat_id: self.session.to_string(),
-            alias: place::shard_of_session(self.session, SHARDS).to_string(),
-            user_id: format!("{user:016X}"),
+            alias: gms::alias(self.session),
+            user_id: gms::user_id(self.session, self.party),
             secure_key: self.key.0.clone(),
             next_position,
             ..Answer::default()

@@ -1,6 +1,7 @@
 //! Files as these clients send, fetch and delete them, kept as those of the public API are. A file is named by the event that shared it. Never
 //! looks into one.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::body::Body;
@@ -13,7 +14,7 @@ use super::events::Cast;
 use super::form::{Form, multipart};
 use super::position;
 use crate::edge::ApiState;
-use crate::edge::files::{self, NewFile};
+use crate::edge::files::{self, FileLimits, NewFile};
 use crate::edge::http::{Key, Params};
 use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
@@ -54,7 +55,7 @@ pub async fn limits(shared: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Probl
     let limits = files::limits(shared, chat.who(), chat.session).await?;
     let mut answer = chat.standing(shared).await?;
     let last = position::seen(answer.next_position);
-    answer.messages.push(Cast::default().file_limits(last, shared.runtime.now(), &limits));
+    answer.messages.push(Cast::default().file_limits(last, shared.runtime.now(), user_data(&limits)));
     Ok(answer)
 }
 
@@ -108,4 +109,63 @@ async fn upload(
     let mut answer = chat.answer(position::after(receipt.seq));
     answer.user_data.insert("file-id", receipt.seq.to_string());
     Ok(answer)
+}
+
+/// Endings of names, and what such files are.
+const ENDINGS: [(&str, &str); 26] = [
+    ("jpg", "image/jpeg"),
+    ("jpeg", "image/jpeg"),
+    ("png", "image/png"),
+    ("gif", "image/gif"),
+    ("webp", "image/webp"),
+    ("heic", "image/heif"),
+    ("pdf", "application/pdf"),
+    ("txt", "text/plain"),
+    ("csv", "text/csv"),
+    ("zip", "application/zip"),
+    ("doc", "application/msword"),
+    ("xls", "application/vnd.ms-excel"),
+    ("ppt", "application/vnd.ms-powerpoint"),
+    ("docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document"),
+    ("xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
+    ("pptx", "application/vnd.openxmlformats-officedocument.presentationml.presentation"),
+    ("odt", "application/vnd.oasis.opendocument.text"),
+    ("ods", "application/vnd.oasis.opendocument.spreadsheet"),
+    ("odp", "application/vnd.oasis.opendocument.presentation"),
+    ("mp3", "audio/mpeg"),
+    ("m4a", "audio/m4a"),
+    ("ogg", "audio/ogg"),
+    ("wav", "audio/x-wav"),
+    ("mp4", "video/mp4"),
+    ("mov", "video/quicktime"),
+    ("webm", "video/webm"),
+];
+
+/// The limits under the names that GMS clients read.
+fn user_data(limits: &FileLimits) -> BTreeMap<&'static str, String> {
+    let of = |number: u64| if limits.allowed { number.to_string() } else { "0".into() };
+    BTreeMap::from([
+        ("download-attempts", "1000".into()),
+        ("used-download-attempts", "0".into()),
+        ("upload-max-files", of(limits.count.into())),
+        ("used-upload-max-files", limits.sent_count.to_string()),
+        ("upload-max-file-size", of(limits.largest)),
+        ("upload-max-total-size", of(limits.together)),
+        ("used-upload-max-total-size", limits.sent_bytes.to_string()),
+        ("upload-need-agent", limits.with_agent.to_string()),
+        ("upload-file-types", endings(&limits.types)),
+        ("delete-file", "enabled".into()),
+    ])
+}
+
+/// The endings of names that pages let choose, for the types that are taken.
+fn endings(types: &[String]) -> String {
+    let fits = |mime: &str| {
+        types.iter().any(|wanted| match wanted.strip_suffix('*') {
+            Some(begin) => mime.starts_with(begin) || begin == "*/",
+            None => wanted == mime,
+        })
+    };
+    let known: Vec<&str> = ENDINGS.iter().filter(|(_, mime)| fits(mime)).map(|(ending, _)| *ending).collect();
+    known.join(":")
 }

@@ -6,13 +6,12 @@ mod answer;
 mod attributes;
 mod chat;
 mod comet;
-mod events;
 mod files;
 mod form;
 pub mod fuzzed;
 mod operations;
 mod payload;
-mod position;
+mod push;
 mod rest;
 mod upstream;
 
@@ -28,6 +27,7 @@ use axum::response::{IntoResponse, Response};
 use crate::center::Center;
 use crate::edge::ApiState;
 use crate::json::errors::{Code, Problem};
+use crate::json::gms::{events, position};
 
 /// What stands after the prefix of that API, for paths below it.
 fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {

@@ -103,6 +103,7 @@ pub async fn begin(
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin_session(shared, &who, session, (id.clone(), id), act).await?;
     let chat = Chat::begun(shared, session, receipt.party.unwrap_or(PartyId(1)));
+    super::push::register(shared, &chat, form).await?;
     let answer = chat.read(shared, 1).await?;
     Ok((chat, answer))
 }
@@ -178,6 +179,7 @@ pub async fn perform(
             return read(shared, chat, form.position()).await;
         }
         Operation::FileLimits => return files::limits(shared, chat).await,
+        Operation::UpdateData => super::push::register(shared, chat, form).await?,
         _ => {}
     }
     let mut act = act(operation, form)?;

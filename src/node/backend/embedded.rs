@@ -22,7 +22,7 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
     let rows = FaultyStore::around(store.clone(), runtime.clone());
-    let outside = Arc::new(Outbound::new(runtime.clone()));
+    let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards = shard::start_reaching(runtime.clone(), rows.clone(), pace, outside, settings.local());
     let shards = shards.await.context("cannot start the shards")?;

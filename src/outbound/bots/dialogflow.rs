@@ -1,6 +1,7 @@
 //! Dialogflow CX `detectIntent`. The service account signs its own token, so no token endpoint is called.
 
-use jsonwebtoken::{Algorithm, EncodingKey, Header};
+use holdfast_channels::push::Invalid;
+use holdfast_channels::push::google::Signer;
 use serde_json::{Value, json};
 
 use super::buttons::{self, items};
@@ -15,8 +16,6 @@ use crate::types::Time;
 
 /// The longest input that every agent accepts, in characters.
 const TEXT_CHARS: usize = 256;
-/// The token lifetime that Google requires.
-const TOKEN_SECONDS: u64 = 3_600;
 /// The maximum. By default Dialogflow forgets a conversation after 30 minutes of silence.
 const SESSION_TTL: &str = "86400s";
 /// Messages that end the step, with the result; the first match wins.
@@ -67,15 +66,13 @@ pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
     non_empty(items(messages).filter_map(act).collect(), end.map(|(_, result)| *result))
 }
 
-fn token(agent: &Dialogflow, now: Time) -> jsonwebtoken::errors::Result<String> {
-    let mut header = Header::new(Algorithm::RS256);
-    header.kid = Some(agent.private_key_id.to_string());
-    let (account, now) = (&agent.client_email, now.0 / 1_000);
-    let claims = json!({
-        "iss": account, "sub": account, "aud": "https://dialogflow.googleapis.com/",
-        "iat": now, "exp": now + TOKEN_SECONDS,
-    });
-    jsonwebtoken::encode(&header, &claims, &EncodingKey::from_rsa_pem(agent.private_key.as_bytes())?)
+fn token(agent: &Dialogflow, now: Time) -> Result<String, Invalid> {
+    let signer = Signer {
+        client_email: &agent.client_email,
+        private_key_id: &agent.private_key_id,
+        private_key: &agent.private_key,
+    };
+    signer.sign("https://dialogflow.googleapis.com/", ("sub", signer.client_email), now.0 / 1_000)
 }
 
 /// The customer's language if the agent has it, or else the agent's first.

@@ -60,8 +60,8 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
     let outcome = match &attempt.payload {
         Payload::Webhook(event) => webhook::post(shared, attempt, event).await,
         Payload::Channel(_) => Outcome::failed(DeliveryReason::Unsupported),
-        Payload::Push(_) => Outcome::failed(DeliveryReason::Unsupported),
-        Payload::Email(_) => Outcome::failed(DeliveryReason::Unsupported),
+        Payload::Push(notification) => super::push::send(shared, attempt, notification).await,
+        Payload::Email(notification) => super::email::resume::send(shared, attempt, notification).await,
     };
     if let (Outcome::Retry { cause, .. }, Some(interval)) = (&outcome, interval)
         && cause.reason == DeliveryReason::RateLimited

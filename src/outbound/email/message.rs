@@ -6,15 +6,21 @@ use std::fmt::Write as _;
 use jiff::Timestamp;
 use lettre::Address;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue, MIME_VERSION_1_0};
-use lettre::message::{Mailbox, Message};
+use lettre::message::{Mailbox, Message, MessageBuilder};
 
 use super::server::ascii_domain;
 use crate::outbound::{Failure, transcript};
 use crate::session::outbound::Email;
 use crate::types::Role;
 
-/// `id` becomes the `Message-ID`, by which most mailboxes recognize a duplicate.
 pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, Failure> {
+    headers(id, from, email)?
+        .body(body(email))
+        .map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))
+}
+
+/// `id` becomes the `Message-ID`, by which most mailboxes recognize a duplicate.
+pub(super) fn headers(id: &str, from: Mailbox, email: &Email) -> Result<MessageBuilder, Failure> {
     let to = email.to.trim();
     let to = to
         .parse::<Mailbox>()
@@ -25,16 +31,14 @@ pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, F
     // Suppresses out-of-office replies (RFC 3834).
     let automatic =
         HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".into());
-    Message::builder()
+    Ok(Message::builder()
         .message_id(Some(format!("<{id}@{}>", ascii_domain(from.email.domain()))))
         .from(with_ascii_domain(from))
         .to(with_ascii_domain(to))
         .subject(subject)
         .header(MIME_VERSION_1_0)
         .header(ContentType::TEXT_PLAIN)
-        .raw_header(automatic)
-        .body(body(email))
-        .map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))
+        .raw_header(automatic))
 }
 
 /// An internationalized domain in Punycode needs no SMTPUTF8, which many servers lack.
@@ -48,7 +52,7 @@ fn with_ascii_domain(mut mailbox: Mailbox) -> Mailbox {
 }
 
 /// The flow's text, then the transcript under a heading for each day.
-fn body(email: &Email) -> String {
+pub(super) fn body(email: &Email) -> String {
     let mut text = String::new();
     if !email.text.trim().is_empty() {
         let _ = write!(text, "{}\n\n", email.text.trim());

@@ -1,7 +1,8 @@
-//! Sends a transcript by email.
+//! Sends transcripts and resume emails.
 
 mod message;
 pub(super) mod oauth;
+pub(super) mod resume;
 mod server;
 mod smtp;
 
@@ -13,7 +14,7 @@ use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
 use self::server::{Auth, Server};
 use self::smtp::Login;
-use super::{Context, Failure};
+use super::{Context, Failure, Shared};
 use crate::session::outbound::Email;
 use crate::shard::api::outbound::Answer;
 
@@ -21,16 +22,18 @@ use crate::shard::api::outbound::Answer;
 const ATTEMPT_MAX: Duration = Duration::from_secs(120);
 
 pub(super) async fn send(context: &Context<'_>, email: &Email) -> Result<Answer, Failure> {
-    let from: Mailbox =
-        email.by.from.parse().map_err(|_| Failure::invalid_request("`from` is not a valid email address"))?;
+    let from = sender(email)?;
     let server = Server::new(&email.by, &from.email)?;
     let message = message::build(&context.request.id, from, email)?;
-    context.retry(ATTEMPT_MAX, || attempt(context, &server, &message)).await?;
+    context.retry(ATTEMPT_MAX, || attempt(context.shared, &server, &message)).await?;
     Ok(Answer::Done(BTreeMap::new()))
 }
 
-async fn attempt(context: &Context<'_>, server: &Server, message: &Message) -> Result<(), Failure> {
-    let shared = context.shared;
+fn sender(email: &Email) -> Result<Mailbox, Failure> {
+    email.by.from.parse().map_err(|_| Failure::invalid_request("`from` is not a valid email address"))
+}
+
+async fn attempt(shared: &Shared, server: &Server, message: &Message) -> Result<(), Failure> {
     let login = |mechanisms: &'static [Mechanism], user: &str, secret: &str| {
         Some(Login { mechanisms, credentials: Credentials::new(user.to_owned(), secret.to_owned()) })
     };

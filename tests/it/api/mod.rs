@@ -8,7 +8,7 @@ mod decisions;
 mod flows;
 mod live;
 mod meant;
-mod outbound;
+pub mod outbound;
 mod pages;
 mod provider;
 mod responses;

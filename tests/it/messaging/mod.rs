@@ -3,4 +3,6 @@
 mod channels;
 mod inbound;
 mod moderation;
+mod push;
+mod resume;
 mod support;

@@ -98,6 +98,9 @@ pub struct Center {
     /// The services that notify web and app customers who are away.
     #[key(nested::<messaging::Push>())]
     pub push: Option<messaging::Push>,
+    /// On an edge, which has no secrets: what the nodes say about `push`.
+    #[key(skip)]
+    pub relayed_push: Option<messaging::PublicPush>,
     /// What this node cannot use at the moment.
     #[key(skip)]
     pub suspended: Suspended,

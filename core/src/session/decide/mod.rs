@@ -245,8 +245,7 @@ impl Session {
             Act::Pull(pull) => builder.pull(caller, pull)?,
             Act::Park(park) => builder.park(caller, park, request.after)?,
             Act::Tags(change) => builder.change_tags(caller, change)?,
-            Act::AddDeliveryTarget(target) => builder.add_delivery_target(caller, target)?,
-            Act::RemoveDeliveryTarget(removal) => builder.remove_delivery_target(caller, removal)?,
+            Act::AddDeliveryTarget(target) => builder.add_device(caller, target)?,
             Act::Resend { seq } => builder.resend(caller, *seq)?,
             Act::AttachmentStored(stored) => builder.attachment_stored(caller, stored)?,
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
@@ -255,6 +254,7 @@ impl Session {
             Act::Create { .. }
             | Act::ReceiveChannelEvent(_)
             | Act::RecordDelivery(_)
+            | Act::RemoveDeliveryTarget(_)
             | Act::StartOnChannel(_) => {}
         }
         Ok(builder.finish())

@@ -8,7 +8,7 @@ use crate::limits;
 use crate::session::event::{Actor, EventKind};
 use crate::session::properties::RateBucket;
 use crate::session::{Decision, Refusal, Session};
-use crate::types::{Audience, PartyId, Time};
+use crate::types::{Audience, PartyId, Seq, Time};
 
 /// The soft state of one session.
 #[derive(Clone, Debug, Default)]
@@ -23,6 +23,8 @@ pub struct Presence {
 struct Activity {
     seen: Time,
     streams: u32,
+    /// The last event that was handed to the party, as of its last page or closed stream.
+    handed: Seq,
     /// When the rate-limit bucket for stored events is full again, in microseconds.
     events: u64,
     /// The same for typing indicators.
@@ -73,6 +75,16 @@ impl Presence {
     /// The party read a page. A polling client counts as present between its polls.
     pub fn polled(&mut self, party: PartyId, now: Time) {
         self.seen(party, now.plus(limits::BETWEEN_POLLS));
+    }
+
+    /// The party was handed the events up to `seq`, so no notification is sent about them.
+    pub fn handed(&mut self, party: PartyId, seq: Seq) {
+        let activity = self.parties.entry(party).or_default();
+        activity.handed = activity.handed.max(seq);
+    }
+
+    pub(crate) fn last_handed(&self, party: PartyId) -> Seq {
+        self.parties.get(&party).map_or(Seq(0), |activity| activity.handed)
     }
 
     /// Records typing indicators for clients that poll. A message ends its sender's typing.

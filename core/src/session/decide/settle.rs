@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::center::consult::ConsultMove;
 use super::center::wake::WakeMove;
+use super::messaging::notify::EmailMove;
 use super::{DecisionBuilder, custom_flow};
 use crate::center::{Monitoring, ServiceText};
 use crate::flow::{self, Command};
@@ -43,6 +44,7 @@ pub(super) enum Next<'a> {
     Wake(WakeMove),
     /// Too many messages are waiting for the channel, so the newest one fails.
     Undeliverable(Box<DeliveryRecorded>),
+    Email(EmailMove),
 }
 
 impl Session {
@@ -59,6 +61,7 @@ impl Session {
         rule.or_else(|| self.watched(rules))
             .or_else(|| self.excess_message().map(|record| Next::Undeliverable(Box::new(record))))
             .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
+            .or_else(|| self.email_move(rules).map(Next::Email))
     }
 
     /// The rules of an open chat.
@@ -176,6 +179,7 @@ impl DecisionBuilder<'_> {
                 Next::Own(next) => self.go_on(next),
                 Next::Wake(next) => self.perform_wake(next),
                 Next::Undeliverable(record) => self.record_delivery(*record, None),
+                Next::Email(next) => self.move_email(next),
             }
         }
     }

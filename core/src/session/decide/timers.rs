@@ -6,7 +6,7 @@ use crate::center::{ServiceText, Timers};
 use crate::limits;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd};
 use crate::session::{Decision, DecisionContext, Phase, Presence, Present, Session};
-use crate::types::{Audience, PartyId, Time};
+use crate::types::{Audience, PartyId, Seq, Time};
 
 /// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
 /// bounds in milliseconds.
@@ -18,7 +18,8 @@ const TYPING_DEFERRAL_MAX: (u64, u64) = (5, 600_000);
 /// What a deadline is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Due {
-    Away(PartyId),
+    /// With the last event that the party was handed.
+    Away(PartyId, Seq),
     Back(PartyId),
     Absent(PartyId),
     OfferLapse,
@@ -127,7 +128,7 @@ impl Session {
             // A bot gets no grace period as away.
             each(quiet.plus(timers.absent_after), Due::Absent(party));
         } else if here.away.is_none() {
-            each(quiet.plus(timers.absent_after), Due::Away(party));
+            each(quiet.plus(timers.absent_after), Due::Away(party, presence.last_handed(party)));
         } else if !self.never_leaves(here, rules) {
             each(quiet.plus(timers.leave_after), Due::Absent(party));
         }
@@ -216,7 +217,7 @@ impl Session {
 impl DecisionBuilder<'_> {
     fn fire(&mut self, due: Due) {
         match due {
-            Due::Away(party) => self.party_event(party, EventKind::Away { party, seen_seq: None }),
+            Due::Away(party, handed) => self.mark_away(party, handed),
             Due::Back(party) => self.party_event(party, EventKind::Back(party)),
             Due::Absent(party) => {
                 let (reason, then) = (LeaveReason::Absent, AfterLeave::Keep);

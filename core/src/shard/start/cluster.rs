@@ -109,6 +109,7 @@ pub async fn start_many(
         centers: services.centers.clone(),
         customers: member.customers,
         isolated: isolated.clone(),
+        vapid_key: |_| None,
     };
     Ok(Many {
         edge_feed,

@@ -2,6 +2,7 @@
 //! hand, so that they carry no field numbers.
 
 use super::{Fields, Writer};
+use crate::center::messaging::PublicPush;
 use crate::center::{FIELD_KINDS, FieldKind, FormField, Gms, Hours, Label, Repeats, Secret, Upstream};
 use crate::codec::{Decoded, Keys, Peer, Row, nested};
 
@@ -14,6 +15,8 @@ pub struct PublicCenter {
     pub services: Vec<PublicService>,
     #[peer(10)]
     pub gms: Option<Gms>,
+    #[peer(230)]
+    pub push: Option<PublicPush>,
 }
 
 /// The part of a service that the public API needs. The first release sends only its name and access rules.
@@ -36,7 +39,7 @@ pub struct PublicService {
     pub reopen_within: Option<u64>,
 }
 
-nested!(Peer: Gms, Hours, Upstream);
+nested!(Peer: Gms, Hours, PublicPush, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
@@ -71,6 +74,20 @@ impl Row<Peer> for PublicService {
             gms: row.get(9)?,
             reopen_within: row.get(220)?,
         })
+    }
+}
+
+impl Row<Peer> for PublicPush {
+    const KEYS: Keys = Keys::range(1, 3);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.services);
+        row.put(2, &self.hosts);
+        row.put(3, &self.vapid_key);
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        Ok(Self { services: row.get(1)?, hosts: row.get(2)?, vapid_key: row.get(3)? })
     }
 }
 

@@ -210,6 +210,7 @@ impl Worker {
                         stays = false;
                     }
                     if let (false, Some(party)) = (stays, follower.party) {
+                        presence.handed(party, before);
                         presence.gone(party, now);
                     }
                     stays

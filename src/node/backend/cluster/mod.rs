@@ -146,13 +146,12 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         rows: ground.rows.clone(),
         runtime: ground.runtime.clone(),
     });
-    let outside = Arc::new(Outbound::new(ground.runtime.clone()));
+    let outside = Arc::new(Outbound::new(ground.runtime.clone(), crate::edge::auth::links::seal));
     let ports = Ports { ownership_log, peers, takeover_log, outside, local: settings.local() };
     let many = start_many((ground.runtime.clone(), ground.rows), ports, member).await?;
     wires.served.serves(many.serve.clone(), None);
-    wires
-        .served_edges
-        .serves(many.serve.for_edges(), Some(ForEdges { edge_feed: many.edge_feed.clone(), edges }));
+    let edge_feed = many.edge_feed.clone().with_vapid_key(crate::outbound::push::vapid_key);
+    wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
     let (router, isolated) = (many.router.clone(), many.isolated.clone());
     let (links, served) = (wires.links.clone(), wires.served.clone());
     let relay = LinkedRelay { me: settings.node.name.clone(), links, served };

@@ -5,7 +5,7 @@ mod bots;
 mod email;
 mod parsers;
 mod secrets;
-mod smtp_server;
+pub mod smtp_server;
 mod webhooks;
 
 use std::sync::Arc;

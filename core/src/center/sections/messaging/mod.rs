@@ -10,7 +10,7 @@ pub use providers::{
     Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
     Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,
 };
-pub use push::{Apns, CustomPush, Fcm, Push, PushContent, WebPush};
+pub use push::{Apns, CustomPush, DeriveVapidKey, Fcm, PublicPush, Push, PushContent, WebPush};
 
 pub(super) use self::formats::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::reader::{Format as _, Section};

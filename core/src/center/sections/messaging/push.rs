@@ -24,6 +24,20 @@ pub struct Push {
     pub custom: Option<CustomPush>,
 }
 
+/// The part of [`Push`] that the public API needs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PublicPush {
+    /// The names of the configured services.
+    pub services: Vec<String>,
+    /// The hosts that Web Push endpoints may have.
+    pub hosts: Vec<String>,
+    /// The public VAPID key, in base64url.
+    pub vapid_key: Option<String>,
+}
+
+/// Derives the public VAPID key from the private one, which needs cryptography that this crate lacks.
+pub type DeriveVapidKey = fn(&str) -> Option<String>;
+
 /// What a notification says.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct PushContent {

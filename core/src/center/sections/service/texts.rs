@@ -60,13 +60,13 @@ pub struct Texts {
     #[key(message(), default = "Chat is not available. Please contact us in another way.")]
     pub blocked: Label,
     /// The subject of a resume email.
-    #[key(message(), default = "You have a new message")]
+    #[key(Translatable(Text(limits::SAID_MAX)), default = "You have a new message")]
     pub resume_subject: Label,
     /// The line above the link in a resume email.
-    #[key(message(), default = "Continue the conversation:")]
+    #[key(Translatable(Text(limits::SAID_MAX)), default = "Continue the conversation:")]
     pub resume_link: Label,
     /// The line above the unsubscribe link in a resume email.
-    #[key(message(), default = "Stop these emails:")]
+    #[key(Translatable(Text(limits::SAID_MAX)), default = "Stop these emails:")]
     pub resume_unsubscribe: Label,
 }
 

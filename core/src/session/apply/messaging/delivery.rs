@@ -85,6 +85,7 @@ impl Session {
                     && customer
                         .is_some_and(|who| self.reader(&who, false).is_ok_and(|own| own.may_see(event)))
             }
+            // These depend on the customer's presence; see `notify`.
             TargetKind::Push | TargetKind::Email => false,
         }
     }

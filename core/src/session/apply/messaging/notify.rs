@@ -1,8 +1,137 @@
-//! Applies events to the state of push notifications and resume email.
+//! Tracks what notified customers have not seen, and makes that pending for their push and email targets.
 
 use crate::session::Session;
-use crate::session::event::Event;
+use crate::session::event::{
+    Actor, DeliveryOutcome, DeliveryTargetAdded, Event, EventKind, LeaveReason, Notice, TargetKind,
+    TargetRemoval,
+};
+use crate::session::state::messaging::notify::{Emails, Notified};
+use crate::types::{Audience, PartyId, Seq};
 
 impl Session {
-    pub(super) fn apply_notify(&mut self, _event: &Event) {}
+    pub(super) fn apply_notify(&mut self, event: &Event) {
+        if let EventKind::DeliveryTargetAdded(added) = &event.what {
+            self.start_notifying(event, added);
+        }
+        if self.messaging.notify.customers.is_empty() {
+            return;
+        }
+        self.count_emails(event);
+        let mut customers = std::mem::take(&mut self.messaging.notify.customers);
+        customers.retain_mut(|customer| {
+            let stays = customer.follow(event);
+            self.update_pending(customer, event);
+            stays
+        });
+        self.messaging.notify.customers = customers;
+    }
+
+    fn start_notifying(&mut self, event: &Event, DeliveryTargetAdded { id, target }: &DeliveryTargetAdded) {
+        let Some(party) = target.party.filter(|party| target.notifies(*party)) else { return };
+        if self.notified(party).is_none() {
+            let is_away = self.find(party).is_some_and(|here| here.away.is_some());
+            let customer =
+                Notified { party, seen: event.seq, last_message: Seq(0), last_event: Seq(0), is_away };
+            self.messaging.notify.customers.reserve_exact(1);
+            self.messaging.notify.customers.push(customer);
+        }
+        if target.kind == TargetKind::Email {
+            let emails = Emails {
+                party,
+                target: *id,
+                count: 0,
+                last_at: None,
+                is_unsubscribed: false,
+                skips_wait: false,
+            };
+            self.messaging.notify.email.get_or_insert_with(|| Box::new(emails)).target = *id;
+        }
+    }
+
+    fn count_emails(&mut self, event: &Event) {
+        let Some(emails) = &mut self.messaging.notify.email else { return };
+        if let EventKind::DeliveryRecorded(record) = &event.what
+            && record.target == emails.target
+            && matches!(record.outcome, DeliveryOutcome::Sent | DeliveryOutcome::Failed)
+        {
+            (emails.count, emails.last_at, emails.skips_wait) =
+                (emails.count.saturating_add(1), Some(event.at), false);
+        } else if let EventKind::DeliveryTargetRemoved(removed) = &event.what {
+            emails.is_unsubscribed |=
+                removed.target == emails.target && removed.why == TargetRemoval::Requested;
+        } else if matches!(event.what, EventKind::Back(party) if party == emails.party) {
+            emails.count = 0;
+        } else if matches!(event.what, EventKind::Closed { .. }) {
+            emails.skips_wait = true;
+        }
+    }
+
+    /// What is pending follows from the customer's state, so a return cancels it.
+    fn update_pending(&mut self, customer: &Notified, event: &Event) {
+        let is_removal = matches!(event.what, EventKind::MessageDeleted(_) | EventKind::FileGone { .. });
+        let targets = self.messaging.delivery.targets.iter_mut();
+        for state in targets.filter(|state| state.target.notifies(customer.party)) {
+            let latest =
+                if state.target.is_payload_push() { customer.last_event } else { customer.last_message };
+            let is_unseen = customer.is_away && latest > customer.seen;
+            state.pending_seq =
+                if latest <= state.sent_seq || !is_unseen && !state.target.is_pushed_while_present() {
+                    state.sent_seq
+                } else if is_removal {
+                    // The notification must cover this event, to omit its message.
+                    event.seq
+                } else {
+                    state.pending_seq.max(latest)
+                };
+        }
+    }
+}
+
+impl Notified {
+    /// Returns false if the customer has left while the chat continues.
+    fn follow(&mut self, event: &Event) -> bool {
+        if is_visible(event, self.party) && is_chat_event(&event.what) {
+            self.last_event = event.seq;
+            if is_message(&event.what) && event.by != Actor::Party(self.party) {
+                self.last_message = event.seq;
+            }
+        }
+        if let EventKind::Away { party, seen_seq } = event.what
+            && party == self.party
+        {
+            // Without `seen_seq`, the customer had no target.
+            (self.is_away, self.seen) = (true, self.seen.max(seen_seq.unwrap_or(event.seq)));
+        } else if matches!(event.what, EventKind::Back(party) if party == self.party) {
+            self.is_away = false;
+        } else if let EventKind::Left { party, reason, .. } = event.what
+            && party == self.party
+            && !matches!(reason, LeaveReason::Closed | LeaveReason::Idle)
+        {
+            (self.is_away, self.last_event) = (false, Seq(0));
+            return false;
+        }
+        true
+    }
+}
+
+fn is_visible(event: &Event, customer: PartyId) -> bool {
+    event.audience == Audience::All || event.audience == Audience::Only(customer)
+}
+
+const fn is_message(kind: &EventKind) -> bool {
+    matches!(kind, EventKind::Message { .. } | EventKind::Notice(Notice::File { .. } | Notice::Url(_)))
+}
+
+/// Whether a GMS client may be shown it.
+const fn is_chat_event(kind: &EventKind) -> bool {
+    is_message(kind)
+        || matches!(
+            kind,
+            EventKind::Joined(_)
+                | EventKind::Left { .. }
+                | EventKind::Notice(Notice::Nick(_) | Notice::Custom { .. })
+                | EventKind::FileGone { .. }
+                | EventKind::IdleAlert { .. }
+                | EventKind::Closed { .. }
+        )
 }

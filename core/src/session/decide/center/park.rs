@@ -30,7 +30,9 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> bool {
         here.party.role == Role::Customer
-            && (rules.service.asynchronous.enabled || self.park.current.is_some())
+            && (rules.service.asynchronous.enabled
+                || self.park.current.is_some()
+                || self.can_be_notified(here.party.id))
     }
 }
 

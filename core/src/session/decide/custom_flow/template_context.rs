@@ -97,7 +97,8 @@ impl Session {
     }
 
     /// The customer's language; empty if unknown.
-    pub(crate) fn language(&self) -> &str {
+    #[must_use]
+    pub fn language(&self) -> &str {
         let of_contact = || self.birth.as_ref()?.contact.get("language");
         self.data.get("customer.language").or_else(of_contact).map_or("", String::as_str)
     }

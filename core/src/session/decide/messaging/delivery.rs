@@ -4,7 +4,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus,
     DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MESSAGING_LEVEL, ReceiptStatus,
-    RemoveDeliveryTarget, ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
+    ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
@@ -101,22 +101,6 @@ impl DecisionBuilder<'_> {
         let audience = audience(target.kind);
         self.system(audience, EventKind::DeliveryTargetAdded(Box::new(DeliveryTargetAdded { id, target })));
         Ok(id)
-    }
-
-    pub(in crate::session::decide) fn add_delivery_target(
-        &mut self,
-        _caller: &Caller<'_>,
-        _target: &DeliveryTarget,
-    ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
-    }
-
-    pub(in crate::session::decide) fn remove_delivery_target(
-        &mut self,
-        _caller: &Caller<'_>,
-        _removal: &RemoveDeliveryTarget,
-    ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
     }
 
     /// Removes a target, if it exists.

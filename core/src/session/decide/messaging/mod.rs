@@ -5,7 +5,7 @@ mod choices;
 mod delivery;
 mod inbound;
 mod moderation;
-mod notify;
+pub(super) mod notify;
 mod sending;
 mod start;
 
@@ -31,6 +31,8 @@ impl Session {
             && request.by == Actor::System
         {
             Some(Ok(self.drop_target((*id, *why), rules, now)))
+        } else if let Act::RemoveDeliveryTarget(removal) = &request.act {
+            Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::StartOnChannel(start) = &request.act {
             Some(self.start_on_channel(request, start, rules, now))
         } else {

@@ -1,1 +1,161 @@
-//! The rules of push notifications and resume email.
+//! Decides which devices and which email address are notified, and what a customer who goes away has seen.
+
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::event::{
+    Actor, DeliveryTarget, EventKind, MESSAGING_LEVEL, RemoveDeliveryTarget, TargetId, TargetKind,
+    TargetRemoval,
+};
+use crate::session::state::messaging::notify::PUSH_PAYLOAD;
+use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::types::{PartyId, Role, Seq, Time};
+
+/// Push targets of one conversation.
+const DEVICES_MAX: usize = 3;
+/// The longest address that SMTP allows, in bytes.
+const ADDRESS_BYTES: usize = 254;
+
+/// How the email target must change to match the service and the customer's address.
+pub(in crate::session::decide) enum EmailMove {
+    Set(PartyId, String),
+    Remove(TargetId),
+}
+
+impl Session {
+    /// Decides a customer's request to remove a device or to unsubscribe. It is accepted after the close too,
+    /// while the last notification may be waiting.
+    pub(super) fn stop_notifying(
+        &self,
+        by: &Actor,
+        removal: &RemoveDeliveryTarget,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        let party = match (self.phase, by) {
+            (Phase::Unborn, _) => return Err(Refusal::NoSession),
+            (Phase::Stopped, _) => return Err(Refusal::Stopped),
+            (Phase::Online | Phase::Offline, Actor::Party(party)) => *party,
+            (Phase::Online | Phase::Offline, Actor::Staff(_) | Actor::Integration(_) | Actor::System) => {
+                return Err(Refusal::NotAllowed);
+            }
+        };
+        let is_named = |target: &DeliveryTarget| {
+            target.notifies(party) && target.kind == removal.kind && target.device == removal.device
+        };
+        let Some(state) = self.targets().find(|state| is_named(&state.target)) else {
+            return Ok(Decision::default());
+        };
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.remove_target(state.id, TargetRemoval::Requested);
+        Ok(builder.finish())
+    }
+
+    pub(in crate::session::decide) fn email_move(&self, rules: &DecisionContext<'_>) -> Option<EmailMove> {
+        let (emails, is_enabled) =
+            (self.messaging.notify.email.as_deref(), rules.service.asynchronous.resume_email);
+        if self.phase != Phase::Online || !is_enabled && emails.is_none() || !rules.has_level(MESSAGING_LEVEL)
+        {
+            return None;
+        }
+        let is_wanted =
+            is_enabled && self.channel().is_none() && !emails.is_some_and(|it| it.is_unsubscribed);
+        // The address never passes to a guest who stays after its owner has left.
+        let mut customers =
+            self.present.iter().map(|here| &here.party).filter(|it| it.role == Role::Customer);
+        let customer = customers.find(|customer| emails.is_none_or(|emails| emails.party == customer.id));
+        let wanted = customer.filter(|_| is_wanted).and_then(|it| Some((it.id, self.email_address()?)));
+        match (wanted, emails.and_then(|emails| self.target(emails.target))) {
+            (Some((_, address)), Some(state)) if state.target.address == address => None,
+            (Some((party, address)), _) => Some(EmailMove::Set(party, address.to_owned())),
+            (None, state) => state.map(|state| EmailMove::Remove(state.id)),
+        }
+    }
+
+    /// The first usable address, preferring userdata because it is newer than the contact attributes.
+    fn email_address(&self) -> Option<&str> {
+        let contact = &self.birth.as_ref()?.contact;
+        let data = &self.data;
+        let given = [
+            data.get("customer.email"),
+            data.get("customer.mail"),
+            contact.get("email"),
+            contact.get("mail"),
+        ];
+        given.into_iter().flatten().map(|address| address.trim()).find(|address| is_address(address))
+    }
+}
+
+/// Accepts a single plain address, and neither a display name nor a masked value.
+fn is_address(text: &str) -> bool {
+    let is_part = |part: &str| {
+        !part.is_empty()
+            && !part.contains(|c: char| c.is_whitespace() || c.is_control() || "@<>,;\"*".contains(c))
+    };
+    text.len() <= ADDRESS_BYTES
+        && text.split_once('@').is_some_and(|(local, domain)| is_part(local) && is_part(domain))
+}
+
+impl DecisionBuilder<'_> {
+    /// Registers a customer's device. It replaces another with the same name or address, or else the oldest of
+    /// too many.
+    pub(in crate::session::decide) fn add_device(
+        &mut self,
+        caller: &Caller<'_>,
+        requested: &DeliveryTarget,
+    ) -> Result<(), Refusal> {
+        let here = caller.here.filter(|_| caller.rank == Rank::Customer && self.state.channel().is_none());
+        let is_device = requested.kind == TargetKind::Push && requested.device.is_some();
+        let party = here.filter(|_| is_device).ok_or(Refusal::NotAllowed)?.party.id;
+        let mut target = DeliveryTarget {
+            party: Some(party),
+            device: requested.device.clone(),
+            details: requested.details.clone(),
+            ..DeliveryTarget::new(TargetKind::Push, &requested.name, &requested.address)
+        };
+        let custom = self.rules.center.push.as_ref().and_then(|push| push.custom.as_ref());
+        target.details.remove(PUSH_PAYLOAD);
+        if target.name == "custom" && custom.is_some_and(|custom| custom.payload) {
+            target.details.insert(PUSH_PAYLOAD.into(), String::new());
+        }
+        for id in self.state.replaced_by(&target) {
+            self.remove_target(id, TargetRemoval::Replaced);
+        }
+        self.add_target(target).map(drop)
+    }
+
+    pub(in crate::session::decide) fn move_email(&mut self, next: EmailMove) {
+        match next {
+            EmailMove::Set(party, address) => {
+                let target = DeliveryTarget::new(TargetKind::Email, "", address);
+                // There is always room: besides it, a web chat has at most four webhooks and three devices.
+                let _ = self.add_target(DeliveryTarget { party: Some(party), ..target });
+            }
+            EmailMove::Remove(id) => self.remove_target(id, TargetRemoval::Unconfigured),
+        }
+    }
+
+    /// `handed` is the last event that this owner handed to the party. After a takeover only the read marker is
+    /// known.
+    pub(in crate::session::decide) fn mark_away(&mut self, party: PartyId, handed: Seq) {
+        let read = self.state.find(party).map_or(Seq(0), |here| here.read);
+        let seen_seq = self.state.can_be_notified(party).then(|| handed.max(read).min(self.state.seq));
+        self.party_event(party, EventKind::Away { party, seen_seq });
+    }
+}
+
+impl Session {
+    /// The devices that must go before this one is added or updated.
+    fn replaced_by(&self, new: &DeliveryTarget) -> Vec<TargetId> {
+        let is_updated =
+            |old: &DeliveryTarget| (old.party, &old.name, &old.device) == (new.party, &new.name, &new.device);
+        let is_duplicate = |old: &DeliveryTarget| {
+            old.party == new.party
+                && (old.device == new.device || (&old.name, &old.address) == (&new.name, &new.address))
+        };
+        let others = self
+            .targets()
+            .filter(|state| state.target.kind == TargetKind::Push && !is_updated(&state.target));
+        let (duplicates, kept): (Vec<_>, Vec<_>) = others.partition(|state| is_duplicate(&state.target));
+        let oldest = &kept[..kept.len().saturating_sub(DEVICES_MAX - 1)];
+        duplicates.iter().chain(oldest).map(|state| state.id).collect()
+    }
+}

@@ -193,9 +193,8 @@ impl Session {
         self.targets().filter_map(|state| {
             let due = match state.target.kind {
                 TargetKind::Channel => self.next_send().map(|_| Time(0)),
-                TargetKind::Webhook | TargetKind::Push | TargetKind::Email => {
-                    (state.pending_seq > state.sent_seq).then_some(Time(0))
-                }
+                TargetKind::Webhook => (state.pending_seq > state.sent_seq).then_some(Time(0)),
+                TargetKind::Push | TargetKind::Email => self.notification_due(state),
             };
             Some((state, due?))
         })

@@ -1,9 +1,116 @@
-//! The state of push notifications and resume email.
+//! What customers with a push or email target have not seen, and the limits on resume emails.
 
+use super::delivery::TargetState;
 use crate::codec::Row;
+use crate::session::Session;
+use crate::session::event::{DeliveryTarget, TargetId, TargetKind};
+use crate::types::{PartyId, Seq, Time};
+
+/// Milliseconds between two resume emails.
+const EMAIL_INTERVAL: u64 = 15 * 60_000;
+/// Resume emails until the customer returns.
+const EMAILS_MAX: u32 = 5;
+/// In a push target's details: it receives each chat event instead of a notification.
+pub(crate) const PUSH_PAYLOAD: &str = "payload";
+/// In a push target's details: it receives chat events also while the customer is present.
+pub const PUSH_WHILE_PRESENT: &str = "while_present";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct NotifyState {
+    /// The customers who have had a target, unless they left before the close.
     #[store(1)]
-    pub(crate) unused: bool,
+    pub(crate) customers: Vec<Notified>,
+    /// Set once there has been an email target.
+    #[store(2)]
+    pub(crate) email: Option<Box<Emails>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Notified {
+    #[store(1)]
+    pub(crate) party: PartyId,
+    /// The last event that the customer is known to have received.
+    #[store(2)]
+    pub(crate) seen: Seq,
+    /// The latest message, file or URL from others.
+    #[store(3, default)]
+    pub(crate) last_message: Seq,
+    /// The latest event of the chat, for targets that receive each one.
+    #[store(4, default)]
+    pub(crate) last_event: Seq,
+    /// It stays set when the close removes the customer, so that the last messages are still sent.
+    #[store(5)]
+    pub(crate) is_away: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Emails {
+    /// The customer to whom the conversation's address belongs.
+    #[store(1)]
+    pub(crate) party: PartyId,
+    /// Emails since the customer was last present.
+    #[store(2, default)]
+    pub(crate) count: u32,
+    #[store(3)]
+    pub(crate) last_at: Option<Time>,
+    #[store(4)]
+    pub(crate) is_unsubscribed: bool,
+    /// Set from the close to the next email, so that the last answer is not delayed.
+    #[store(5)]
+    pub(crate) skips_wait: bool,
+    #[store(6)]
+    pub(crate) target: TargetId,
+}
+
+impl DeliveryTarget {
+    /// Whether it is a push or email target of this customer.
+    pub(crate) fn notifies(&self, party: PartyId) -> bool {
+        matches!(self.kind, TargetKind::Push | TargetKind::Email) && self.party == Some(party)
+    }
+
+    /// Whether it is a device that receives each chat event instead of a notification.
+    #[must_use]
+    pub fn is_payload_push(&self) -> bool {
+        self.kind == TargetKind::Push && self.details.contains_key(PUSH_PAYLOAD)
+    }
+
+    pub(crate) fn is_pushed_while_present(&self) -> bool {
+        self.is_payload_push() && self.details.contains_key(PUSH_WHILE_PRESENT)
+    }
+}
+
+impl Session {
+    pub(crate) fn notified(&self, party: PartyId) -> Option<&Notified> {
+        self.messaging.notify.customers.iter().find(|customer| customer.party == party)
+    }
+
+    /// Whether the party has a push or email target.
+    pub(crate) fn can_be_notified(&self, party: PartyId) -> bool {
+        self.targets().any(|state| state.target.notifies(party))
+    }
+
+    /// The earliest time for the next notification to a push or email target; `None` if it has none to send.
+    pub(crate) fn notification_due(&self, state: &TargetState) -> Option<Time> {
+        if state.pending_seq <= state.sent_seq {
+            return None;
+        }
+        let emails =
+            self.messaging.notify.email.as_deref().filter(|_| state.target.kind == TargetKind::Email);
+        match emails {
+            Some(emails) if emails.count >= EMAILS_MAX => None,
+            Some(Emails { last_at: Some(at), skips_wait: false, .. }) => Some(at.plus(EMAIL_INTERVAL)),
+            Some(_) | None => Some(Time(0)),
+        }
+    }
+
+    /// The event after which a notification to this target starts.
+    #[must_use]
+    pub fn unread_after(&self, state: &TargetState) -> Seq {
+        let seen = state.target.party.and_then(|party| self.notified(party)).map(|customer| customer.seen);
+        match seen {
+            Some(seen) if !state.target.is_payload_push() => seen,
+            Some(seen) if !state.target.is_pushed_while_present() => seen.max(state.sent_seq),
+            Some(_) | None => state.sent_seq,
+        }
+    }
 }

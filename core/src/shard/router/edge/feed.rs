@@ -10,6 +10,7 @@ use futures_util::future::{Either, select};
 use holdfast_ownership::{Map, State};
 
 use crate::center::Center;
+use crate::center::messaging::DeriveVapidKey;
 use crate::limits;
 use crate::runtime::{Runtime, mpsc};
 use crate::shard::api::ownership::OwnershipLog;
@@ -25,9 +26,16 @@ pub struct EdgeFeed {
     pub(in crate::shard) centers: Arc<Centers>,
     pub(in crate::shard) customers: [u8; 32],
     pub(in crate::shard) isolated: Isolated,
+    pub(in crate::shard) vapid_key: DeriveVapidKey,
 }
 
 impl EdgeFeed {
+    /// Lets edges offer Web Push.
+    #[must_use]
+    pub fn with_vapid_key(self, vapid_key: DeriveVapidKey) -> Self {
+        Self { vapid_key, ..self }
+    }
+
     /// Streams to one edge until it disconnects.
     pub async fn serve(&self, to: mpsc::Sender<Bytes>) {
         let (mut changed, mut isolated) = (self.ownership_log.changed(), self.isolated.clone());
@@ -40,7 +48,7 @@ impl EdgeFeed {
             let (center, view) = (self.centers.current(), self.ownership_log.view());
             // A reloaded secret changes the configuration without a new version.
             if !seen.replace(center.clone()).is_some_and(|seen| Arc::ptr_eq(&seen, &center)) {
-                let public = public_center(&center);
+                let public = public_center(&center, self.vapid_key);
                 updates.extend((sent.as_ref() != Some(&public)).then(|| Feed::Center(public.clone())));
                 sent = Some(public);
             }
@@ -86,7 +94,7 @@ fn owner_table(map: &Map, applied: u64) -> OwnerTable {
     }
 }
 
-fn public_center(center: &Center) -> PublicCenter {
+fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
     let services = center.services.iter().map(|(name, service)| PublicService {
         name: name.clone(),
         anonymous: service.anonymous,
@@ -98,5 +106,6 @@ fn public_center(center: &Center) -> PublicCenter {
         gms: service.gms.clone(),
         reopen_within: service.asynchronous.enabled.then_some(service.asynchronous.reopen_within),
     });
-    PublicCenter { version: center.version, services: services.collect(), gms: center.gms.clone() }
+    let push = center.push.is_some().then(|| center.public_push(vapid_key));
+    PublicCenter { version: center.version, services: services.collect(), gms: center.gms.clone(), push }
 }

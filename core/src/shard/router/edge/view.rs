@@ -276,6 +276,7 @@ impl Owners for Arc<EdgeView> {
 /// The configuration for the public router. Whatever it does not need has the default value.
 fn center(public: &PublicCenter) -> Center {
     let mut center = Center { version: public.version, gms: public.gms.clone(), ..Center::default() };
+    center.relayed_push.clone_from(&public.push);
     for known in &public.services {
         let hours = known.hours.clone().map(|hours| {
             center.hours.insert(known.name.clone(), hours);

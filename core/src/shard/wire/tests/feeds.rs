@@ -42,7 +42,8 @@ fn feed() -> impl Strategy<Value = Feed> {
         (any::<u64>(), vec(offered(), 0..4)).prop_map(|(version, services)| Feed::Center(PublicCenter {
             version,
             services,
-            gms: None
+            gms: None,
+            push: None
         })),
         any::<[u8; 32]>().prop_map(Feed::Key),
         any::<bool>().prop_map(|isolated| Feed::Beat { isolated }),
@@ -85,11 +86,16 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
     key[31] = 8;
     let feeds = [
         Feed::Chart(OwnerTable { generation: 1, applied: 40, nodes, shards }),
-        Feed::Center(PublicCenter { version: 3, services: vec![support.clone(), vip], gms: None }),
+        Feed::Center(PublicCenter {
+            version: 3,
+            services: vec![support.clone(), vip],
+            gms: None,
+            push: None,
+        }),
         Feed::Key(key),
         Feed::Beat { isolated: true },
     ];
-    let shown = Feed::Center(PublicCenter { version: 4, services: vec![shown], gms: None });
+    let shown = Feed::Center(PublicCenter { version: 4, services: vec![shown], gms: None, push: None });
     let old = Upstream { url: "https://old.example/genesys".into(), share: 10 };
     let gms = Gms {
         services: BTreeMap::from([("Help".into(), "support".into())]),
@@ -98,7 +104,7 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
         ..Gms::default()
     };
     let beside = PublicService { gms: Some(old), ..support };
-    let gms = Feed::Center(PublicCenter { version: 5, services: vec![beside], gms: Some(gms) });
+    let gms = Feed::Center(PublicCenter { version: 5, services: vec![beside], gms: Some(gms), push: None });
     let feeds = feeds.map(|feed| (kind(&feed).to_owned(), feed));
     feeds.into_iter().chain([("center-shown".to_owned(), shown), ("center-gms".to_owned(), gms)]).collect()
 }

@@ -54,7 +54,11 @@ impl Worker {
                 let _ = reply.send(result);
             }
             Query::Page { from, limit, reply } => {
-                self.polled(journal, &who);
+                self.polled(
+                    journal,
+                    &who,
+                    Seq(from.0.saturating_add(limit.clamp(1, limits::PAGE_EVENTS) as u64)),
+                );
                 self.page(journal, reader, (from, limit), reply);
             }
             Query::Summary(reply) => {
@@ -164,12 +168,13 @@ impl Worker {
 
     /// Removes a closed connection. Its party or device counts as unseen from now on.
     pub(super) fn detach(&mut self, journal: &mut OpenJournal, mailbox: &Mailbox) {
-        let now = self.time_of(journal);
+        let (now, published) = (self.time_of(journal), journal.window.published());
         let OpenJournal { followers, machine, .. } = journal;
         followers.retain(|follower| {
             let is_gone = follower.to.is(mailbox) || follower.to.is_closed();
             match (is_gone, &mut *machine) {
                 (true, Machine::Session(_, presence)) => {
+                    follower.party.into_iter().for_each(|party| presence.handed(party, published));
                     follower.party.into_iter().for_each(|party| presence.gone(party, now))
                 }
                 (true, Machine::Agent(_, presence)) => {
@@ -234,14 +239,15 @@ impl Worker {
         }
     }
 
-    /// A customer who polls counts as present.
-    fn polled(&mut self, journal: &mut OpenJournal, who: &Principal) {
-        let now = self.time_of(journal);
+    /// A customer who polls counts as present, and as having received the page that ends at `last`.
+    fn polled(&mut self, journal: &mut OpenJournal, who: &Principal, last: Seq) {
+        let (now, last) = (self.time_of(journal), last.min(journal.readable()));
         let (Actor::Party(party), Machine::Session(session, presence)) = (&who.by, &mut journal.machine)
         else {
             return;
         };
         presence.polled(*party, now);
+        presence.handed(*party, last);
         let is_away = session.parties().any(|(here, away)| away && here.id == *party);
         if is_away && Self::is_claimed(journal) {
             self.tick(journal);

@@ -64,7 +64,7 @@ impl Worker {
     ) -> Option<Pending<AttemptResult>> {
         let (state, source) = (at.state, self.event_source(at.journal));
         let reader = at.session.reader(&Actor::Party(state.target.party?), false).ok();
-        let after = state.sent_seq;
+        let after = at.session.unread_after(state);
         let mut notification = Box::new(Notification {
             conversation: Arc::new(at.session.clone()),
             target_id: state.id,

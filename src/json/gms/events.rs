@@ -8,7 +8,6 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{attributes, position};
-use crate::edge::files::FileLimits;
 use crate::session::content::{Content, Item, Kind, Rich};
 use crate::session::event::{Actor, CloseWhy, Event, EventKind, Notice};
 use crate::shard::api::{EventPage, PartyInfo};
@@ -16,36 +15,6 @@ use crate::types::{PartyId, Role, Seq, Time};
 
 /// The name of a custom notice that came by this API; its data is JSON with `message` and `eventAttributes`.
 pub const CUSTOM: &str = "gms";
-
-/// Endings of names, and what such files are.
-const ENDINGS: [(&str, &str); 26] = [
-    ("jpg", "image/jpeg"),
-    ("jpeg", "image/jpeg"),
-    ("png", "image/png"),
-    ("gif", "image/gif"),
-    ("webp", "image/webp"),
-    ("heic", "image/heif"),
-    ("pdf", "application/pdf"),
-    ("txt", "text/plain"),
-    ("csv", "text/csv"),
-    ("zip", "application/zip"),
-    ("doc", "application/msword"),
-    ("xls", "application/vnd.ms-excel"),
-    ("ppt", "application/vnd.ms-powerpoint"),
-    ("docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document"),
-    ("xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
-    ("pptx", "application/vnd.openxmlformats-officedocument.presentationml.presentation"),
-    ("odt", "application/vnd.oasis.opendocument.text"),
-    ("ods", "application/vnd.oasis.opendocument.spreadsheet"),
-    ("odp", "application/vnd.oasis.opendocument.presentation"),
-    ("mp3", "audio/mpeg"),
-    ("m4a", "audio/m4a"),
-    ("ogg", "audio/ogg"),
-    ("wav", "audio/x-wav"),
-    ("mp4", "video/mp4"),
-    ("mov", "video/quicktime"),
-    ("webm", "video/webm"),
-];
 
 /// One entry of a transcript.
 #[derive(Clone, Debug, Serialize)]
@@ -202,28 +171,10 @@ impl Cast {
         self.said((index, at), &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
     }
 
-    /// What may be uploaded, as an event: its number is that of the last one, for it stands in no transcript.
-    pub fn file_limits(&self, last: Seq, at: Time, limits: &FileLimits) -> Message {
-        let mut message = self.said(
-            (position::index(last), at),
-            &Actor::System,
-            "Notice",
-            Some("file-client-cfg-get".into()),
-        );
-        let of = |number: u64| if limits.allowed { number.to_string() } else { "0".into() };
-        message.user_data = BTreeMap::from([
-            ("download-attempts", "1000".into()),
-            ("used-download-attempts", "0".into()),
-            ("upload-max-files", of(limits.count.into())),
-            ("used-upload-max-files", limits.sent_count.to_string()),
-            ("upload-max-file-size", of(limits.largest)),
-            ("upload-max-total-size", of(limits.together)),
-            ("used-upload-max-total-size", limits.sent_bytes.to_string()),
-            ("upload-need-agent", limits.with_agent.to_string()),
-            ("upload-file-types", endings(&limits.types)),
-            ("delete-file", "enabled".into()),
-        ]);
-        message
+    /// The file limits as an event. It is in no transcript, so it has the number of the last event.
+    pub fn file_limits(&self, last: Seq, at: Time, user_data: BTreeMap<&'static str, String>) -> Message {
+        let text = Some("file-client-cfg-get".into());
+        Message { user_data, ..self.said((position::index(last), at), &Actor::System, "Notice", text) }
     }
 }
 
@@ -272,18 +223,6 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | crate::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })
-}
-
-/// The endings of names that pages let choose, for the types that are taken.
-fn endings(types: &[String]) -> String {
-    let fits = |mime: &str| {
-        types.iter().any(|wanted| match wanted.strip_suffix('*') {
-            Some(begin) => mime.starts_with(begin) || begin == "*/",
-            None => wanted == mime,
-        })
-    };
-    let known: Vec<&str> = ENDINGS.iter().filter(|(_, mime)| fits(mime)).map(|(ending, _)| *ending).collect();
-    known.join(":")
 }
 
 impl Message {

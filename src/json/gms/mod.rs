@@ -1,0 +1,25 @@
+//! Events and ids in the format of the Genesys Mobile Services (GMS) chat API, for its clients and for custom push
+//! gateways.
+
+pub mod attributes;
+pub mod events;
+pub mod position;
+
+use crate::shard::api::place;
+use crate::types::{PartyId, SessionId};
+
+/// What the digits of `alias` are made from: the usual number of shards.
+const SHARDS: u16 = 256;
+
+/// The digits that a client sends back unread.
+#[must_use]
+pub fn alias(session: SessionId) -> String {
+    place::shard_of_session(session, SHARDS).to_string()
+}
+
+/// The id of a customer's party.
+#[must_use]
+pub fn user_id(session: SessionId, party: PartyId) -> String {
+    let half = session.0.last_chunk::<8>().copied().unwrap_or_default();
+    format!("{:016X}", u64::from_be_bytes(half) ^ u64::from(party.0))
+}

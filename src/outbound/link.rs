@@ -1,0 +1,16 @@
+//! The signed links that outbound messages contain. The API layer owns the token format, so the process
+//! supplies the function that signs them.
+
+use crate::types::{PartyId, SessionId, Time};
+
+/// What a link lets its holder do.
+#[derive(Clone, Copy)]
+pub enum Link {
+    /// Continue one conversation as this customer.
+    Resume(SessionId, PartyId),
+    /// Stop the resume emails of one conversation.
+    Unsubscribe(SessionId, PartyId),
+}
+
+/// Signs a link's token with the cluster's secret, valid until the given time.
+pub type SealLink = fn(&[u8; 32], Link, Time) -> String;

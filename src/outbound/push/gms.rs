@@ -1,0 +1,53 @@
+//! `payload = true`: posts each chat event to a custom gateway, as the GMS chat API would show it.
+
+use holdfast_channels::push::custom;
+use serde_json::json;
+
+use super::exchange::misconfigured;
+use super::{Delivery, unread};
+use crate::center::messaging::CustomPush;
+use crate::json::gms::events::Cast;
+use crate::json::gms::{self, position};
+use crate::session::Phase;
+use crate::session::event::DeliveryReason;
+use crate::shard::api::PartyInfo;
+use crate::shard::api::messaging::delivery::{Notification, Outcome, Sent};
+
+impl Delivery<'_> {
+    /// Posts the first event that has not been sent. The worker asks again for the next one.
+    pub(super) async fn gms_event(self, settings: &CustomPush) -> Result<Outcome, Outcome> {
+        let Notification { conversation, events, target, sent_seq, .. } = self.notification;
+        let (session, party, cast) = (self.attempt.session, unread::customer(self.notification), self.cast());
+        let removed = unread::removed(self.notification);
+        let unsent = events.iter().filter(|event| event.seq > *sent_seq && !removed.contains(&event.seq));
+        let mut messages = unsent.filter_map(|event| Some((event.seq, cast.message(event)?)));
+        let (seq, message) = messages.next().ok_or(Outcome::Skipped(DeliveryReason::Cancelled))?;
+        let is_last = messages.next().is_none();
+        let body = json!({
+            "statusCode": 0,
+            "chatId": session.to_string(),
+            "userId": gms::user_id(session, party),
+            "alias": gms::alias(session),
+            "chatEnded": is_last && conversation.phase() != Phase::Online,
+            "nextPosition": position::after(seq),
+            "messages": [message],
+        });
+        let request =
+            custom::payload_request(&settings.url, &target.address, &body).map_err(misconfigured)?;
+        Ok(match self.post_custom(settings, seq, request).await? {
+            Outcome::Sent(sent) if !is_last => Outcome::Sent(Sent { up_to: Some(seq), ..sent }),
+            outcome => outcome,
+        })
+    }
+
+    fn cast(self) -> Cast {
+        let voices = self.notification.authors.iter().map(|(party, author)| PartyInfo {
+            party: *party,
+            role: author.role,
+            nick: author.nick.clone(),
+            is_here: true,
+            types: false,
+        });
+        Cast(voices.collect())
+    }
+}

@@ -1,0 +1,48 @@
+//! The messages that a push notification or a resume email is about.
+
+use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::outbound::{EntryKind, TranscriptEntry};
+use crate::shard::api::messaging::delivery::Notification;
+use crate::types::{PartyId, Role, Seq};
+
+/// The customer who is notified. The session gives every push and email target a party.
+pub(in crate::outbound) fn customer(notification: &Notification) -> PartyId {
+    notification.target.party.unwrap_or(PartyId(0))
+}
+
+/// All unread messages, files and URLs from others, without those that were retracted or deleted. It is empty
+/// if earlier notifications covered all of them.
+pub(in crate::outbound) fn entries(notification: &Notification) -> Vec<TranscriptEntry> {
+    let Notification { events, sent_seq, .. } = notification;
+    let removed = removed(notification);
+    let own = Actor::Party(customer(notification));
+    let unread = events.iter().filter(|event| event.by != own && !removed.contains(&event.seq));
+    let entries: Vec<_> = unread.filter_map(|event| entry(notification, event)).collect();
+    if entries.last().is_some_and(|latest| latest.seq > *sent_seq) { entries } else { Vec::new() }
+}
+
+/// The messages that were retracted, and the files that were deleted.
+pub(super) fn removed(notification: &Notification) -> Vec<Seq> {
+    let removes = |event: &Event| match &event.what {
+        EventKind::MessageDeleted(deleted) => Some(deleted.seq),
+        EventKind::FileGone { file, .. } => Some(*file),
+        _ => None,
+    };
+    notification.events.iter().filter_map(|event| removes(event)).collect()
+}
+
+fn entry(notification: &Notification, event: &Event) -> Option<TranscriptEntry> {
+    let (text, kind) = match &event.what {
+        EventKind::Message { text, rich, .. } => (text, EntryKind::Message(rich.clone())),
+        EventKind::Notice(Notice::Url(url)) => (url, EntryKind::Url),
+        EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {
+            (name, EntryKind::File { bytes: *bytes, mime: mime.clone() })
+        }
+        _ => return None,
+    };
+    let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
+    let author = party.and_then(|party| notification.authors.get(&party));
+    let (role, nick) =
+        author.map_or((Role::System, String::new()), |author| (author.role, author.nick.clone()));
+    Some(TranscriptEntry { seq: event.seq, at: event.at, party, role, nick, text: text.clone(), kind })
+}

@@ -1,0 +1,141 @@
+//! Resume emails and their links, against a mock SMTP server.
+
+use serde_json::json;
+
+use super::push::{reply, wait_for};
+use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
+use crate::support::customer::texts;
+use crate::support::http::{Answer, ask};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::until;
+use crate::support::{Customer, Node};
+
+const PUBLIC_URL: &str = "https://chat.example.com";
+const TABLES: &str = r#"
+[service.later]
+unit = "demo"
+queue = "support"
+async = true
+resume_email = true
+timers = { absent_after = "1s" }
+texts = { resume_subject = { en = "New message", de = "Neue Nachricht" } }
+"#;
+
+/// An email with unfolded headers, and a body without its quoted-printable encoding.
+struct Email {
+    headers: String,
+    body: String,
+}
+
+impl Email {
+    fn parse(message: &str) -> Self {
+        let (headers, body) = message.split_once("\n\n").expect("a body");
+        Self { headers: headers.replace("\n ", " "), body: body.replace("=\n", "").replace("=3D", "=") }
+    }
+
+    fn header(&self, name: &str) -> &str {
+        let value = self.headers.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));
+        value.expect(name).trim()
+    }
+
+    /// The token that follows `&NAME=` in a link.
+    fn token(&self, name: &str) -> &str {
+        self.body.lines().find_map(|line| Some(line.split_once(&format!("&{name}="))?.1)).expect(name)
+    }
+}
+
+/// A customer who did not read a reply, and the email about it.
+async fn emailed() -> (Node, SmtpServer, Customer, Email) {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let mail =
+        format!("[mail]\nsmtp = \"smtp://127.0.0.1:{}?tls=none\"\nfrom = \"chat@example.com\"\n", smtp.port);
+    let text = format!("{}{TABLES}{mail}[messaging]\npublic_url = \"{PUBLIC_URL}\"\n", center());
+    let node = Plan::new().center(&text).start().await;
+    let body = json!({
+        "service": "later", "text": "My question",
+        "contact": { "email": "cleo@example.com" }, "data": { "customer.language": "de" },
+    });
+    let customer = Customer::create_with(&node, &body).await;
+    reply(&node, &customer.session, json!({ "text": "Internal", "audience": "staff" })).await;
+    reply(&node, &customer.session, json!({ "text": "First answer" })).await;
+    let email = Email::parse(&smtp.first_message().await);
+    (node, smtp, customer, email)
+}
+
+async fn resume(node: &Node, session: &str, token: &str) -> Answer {
+    let url = format!("{}/v1/sessions/{session}/resume", node.public());
+    ask("POST", &url).json(&json!({ "token": token })).send().await
+}
+
+async fn close(node: &Node, session: &str) {
+    let url = format!("{}/v1/sessions/{session}/close", node.staff());
+    ask("POST", &url).bearer(KEY).json(&json!({})).send().await.good();
+}
+
+#[tokio::test]
+async fn the_link_in_an_email_opens_only_its_conversation() {
+    let (node, smtp, customer, email) = emailed().await;
+    let (session, token) = (&customer.session, email.token("resume"));
+    assert_eq!([email.header("To"), email.header("Subject")], ["cleo@example.com", "Neue Nachricht"]);
+    assert!(email.header("Message-ID").starts_with(&format!("<{session}.")));
+    assert!(email.body.contains("First answer") && !email.body.contains("Internal"), "{}", email.body);
+    assert!(!email.body.contains("My question"));
+    assert!(
+        email
+            .body
+            .contains(&format!("{PUBLIC_URL}/chat?service=later&language=de#session={session}&resume="))
+    );
+
+    // The close does not wait for the 15 minutes to pass.
+    reply(&node, session, json!({ "text": "Last answer" })).await;
+    close(&node, session).await;
+    let last = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
+    assert!(Email::parse(&last).body.contains("Last answer"));
+    wait_for(&node, session, "stopped", 1).await;
+
+    resume(&node, session, token).await.good();
+    let entered = resume(&node, session, token).await.good();
+    assert_eq!(entered["party"], customer.party);
+    let mut resumed =
+        Customer::known(&node, session, customer.party, entered["token"].as_str().expect("a token"));
+    assert_eq!(texts(&resumed.events().await), ["My question", "First answer", "Last answer"]);
+    resumed.token =
+        resumed.ask("POST", "/token").send().await.good()["token"].as_str().expect("a token").into();
+    assert_eq!(resumed.ask("POST", "/reopen").send().await.code(), "not_allowed");
+
+    let other = Customer::create(&node, "later").await;
+    assert_eq!(resume(&node, &other.session, token).await.code(), "wrong_session");
+    for wrong in [email.token("unsubscribe"), customer.token.as_str(), KEY] {
+        assert_eq!(resume(&node, session, wrong).await.code(), "token_bad");
+    }
+    assert_eq!(Customer::known(&node, session, 1, token).ask("GET", "").send().await.code(), "token_bad");
+    assert!(!node.log().contains("cleo@example.com") && !node.log().contains(token));
+}
+
+#[tokio::test]
+async fn only_a_post_unsubscribes() {
+    let (node, smtp, customer, email) = emailed().await;
+    let session = &customer.session;
+    assert_eq!(email.header("List-Unsubscribe-Post"), "List-Unsubscribe=One-Click");
+    let url = email.header("List-Unsubscribe").trim_matches(['<', '>']).replace(PUBLIC_URL, &node.public());
+    let page = ask("GET", &url).send().await;
+    assert!(page.status == 200 && page.kind.starts_with("text/html"), "{}", page.text);
+    let events = wait_for(&node, session, "delivery_recorded", 1).await;
+    assert!(!events.iter().any(|event| event["type"] == "delivery_target_removed"));
+
+    let other = Customer::create(&node, "later").await;
+    assert_eq!(ask("POST", &url.replace(session, &other.session)).send().await.code(), "wrong_session");
+    let with_resume_token = url.replace(email.token("unsubscribe"), email.token("resume"));
+    assert_eq!(ask("POST", &with_resume_token).send().await.code(), "token_bad");
+    let one_click = async || {
+        let request = ask("POST", &url).header("content-type", "application/x-www-form-urlencoded");
+        request.text_body("List-Unsubscribe=One-Click").send().await.status
+    };
+    assert_eq!([one_click().await, one_click().await], [204, 204]);
+
+    reply(&node, session, json!({ "text": "Last answer" })).await;
+    close(&node, session).await;
+    wait_for(&node, session, "stopped", 1).await;
+    assert_eq!(smtp.record.lock().messages.len(), 1);
+    assert_eq!(one_click().await, 204);
+}
