@@ -5,7 +5,7 @@
 
 import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import type { Event, ServiceShown } from "../api/index.ts";
-import { ConversationModel, draft, messageText, resetsIdle } from "../conversation/index.ts";
+import { ConversationModel, draft, messageText } from "../conversation/index.ts";
 import { language } from "../i18n/index.ts";
 import { type ConnectionState, CustomerConnection, clock, Store, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
@@ -26,9 +26,7 @@ import {
   type Visit,
   Visits,
 } from "./visit.ts";
-import { Idle, Place } from "./waiting.ts";
-
-const PEOPLE = ["customer", "agent", "supervisor", "bot"];
+import { calms, Idle, Place } from "./waiting.ts";
 
 const store = new Store("localStorage", "holdfast.");
 
@@ -300,10 +298,3 @@ export class Chat {
 
 const isLooking = (): boolean =>
   isShown.peek() && document.visibilityState === "visible" && (document.hasFocus() || !isShown.peek());
-
-/** The flow's own reminder is a message too, and calms nobody; neither does a new name or having read something. */
-function calms(event: Event, model: ConversationModel): boolean {
-  if (event.type === "message") return PEOPLE.includes(model.party(event.by)?.role ?? "");
-  if (event.type === "notice") return resetsIdle(event);
-  return event.type === "closed";
-}

@@ -1,6 +1,8 @@
 /** What is not in the events: the place in line, which is asked for, and the countdown of an idle chat. */
 
 import { signal } from "@preact/signals";
+import type { Event } from "../api/index.ts";
+import { type ConversationModel, resetsIdle } from "../conversation/index.ts";
 import { call, clock } from "../transport/index.ts";
 import type { Created } from "./visit.ts";
 
@@ -54,4 +56,13 @@ export class Idle {
     clearInterval(this.timer);
     this.left.value = null;
   }
+}
+
+const PEOPLE = ["customer", "agent", "supervisor", "bot"];
+
+/** The flow's own reminder is a message too, and calms nobody; neither does a new name or having read something. */
+export function calms(event: Event, model: ConversationModel): boolean {
+  if (event.type === "message") return PEOPLE.includes(model.party(event.by)?.role ?? "");
+  if (event.type === "notice") return resetsIdle(event);
+  return event.type === "closed";
 }
