@@ -50,6 +50,11 @@ impl Center {
         self.channels.get(name).or_else(|| self.suspended.channels.get(name))
     }
 
+    /// All channels, even those whose secrets this node cannot read.
+    pub fn configured_channels(&self) -> impl Iterator<Item = (&String, &Channel)> {
+        self.channels.iter().chain(&self.suspended.channels)
+    }
+
     /// The webhooks that receive events, even those whose secrets this node cannot read.
     pub fn subscriptions(&self) -> impl Iterator<Item = (&String, &Subscription)> {
         let all = self.webhooks.iter().chain(&self.suspended.webhooks);

@@ -94,6 +94,7 @@ fn waiting_row(line: &SessionOverview) -> WaitingRow<'_> {
         session: Shown(line.id),
         queue: line.queue.as_deref(),
         service: &line.service,
+        channel: line.channel.as_deref(),
         nick: line.nick.as_deref(),
         since: Moment(line.waits.unwrap_or(line.since)),
         overdue: line.overdue.map(Into::into),
@@ -104,6 +105,7 @@ fn open_row(line: &SessionOverview) -> OpenRow<'_> {
     OpenRow {
         session: Shown(line.id),
         service: &line.service,
+        channel: line.channel.as_deref(),
         queue: line.queue.as_deref(),
         agent: line.agent.as_ref().map(|agent| agent.0.as_str()),
         nick: line.nick.as_deref(),

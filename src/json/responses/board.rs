@@ -49,6 +49,10 @@ pub struct WaitingRow<'a> {
     #[schema(required)]
     pub queue: Option<&'a str>,
     pub service: &'a str,
+    /// The messaging channel; absent for a web chat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub channel: Option<&'a str>,
     #[schema(required)]
     pub nick: Option<&'a str>,
     pub since: Moment,
@@ -93,6 +97,10 @@ pub struct OpenRow<'a> {
     #[schema(value_type = String)]
     pub session: Shown<SessionId>,
     pub service: &'a str,
+    /// The messaging channel; absent for a web chat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub channel: Option<&'a str>,
     #[schema(required)]
     pub queue: Option<&'a str>,
     #[schema(required)]

@@ -53,6 +53,10 @@ pub struct SessionOverview {
     /// The reply deadline that the customer's current wait has missed.
     #[peer(60)]
     pub overdue: Option<DeadlineKind>,
+    /// The messaging channel; `None` for a web chat.
+    #[peer(70)]
+    #[show]
+    pub channel: Option<String>,
 }
 
 /// An agent whose working day is open.
@@ -329,6 +333,7 @@ impl SessionOverview {
             waits: session.waits_since().map(|(_, since)| since),
             is_offline: session.phase() == Phase::Offline,
             overdue: session.overdue(),
+            channel: session.channel().map(|channel| channel.name.clone()),
         }
     }
 

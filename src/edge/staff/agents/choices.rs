@@ -8,6 +8,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::colleagues::ColleagueStatus;
+use crate::center::messaging::Channel;
 use crate::center::{Center, Service};
 use crate::edge::auth::Staff;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
@@ -36,6 +37,8 @@ struct Choices<'a> {
     tags: Vec<TagChoice<'a>>,
     /// Their services.
     services: Vec<ServiceChoice<'a>>,
+    /// The messaging channels of those services.
+    channels: Vec<ChannelChoice<'a>>,
     /// Default not-ready reasons.
     reasons: Vec<&'a str>,
 }
@@ -89,6 +92,58 @@ struct ServiceChoice<'a> {
     is_async: bool,
     /// The default time until a parked conversation is due, in seconds.
     park_for_s: u64,
+    /// How long an agent can retract a web message, in seconds; 0 if retraction is off.
+    retract_within_s: u64,
+}
+
+#[derive(Serialize, ToSchema)]
+struct ChannelChoice<'a> {
+    channel: &'a str,
+    /// The provider, such as `whatsapp`. `twilio` and `smpp` carry SMS.
+    kind: &'a str,
+    title: &'a str,
+    service: &'a str,
+    /// Whether staff can write to an address that has never written.
+    can_start: bool,
+    /// Whether text needs a recent message from the customer. Templates do not.
+    has_window: bool,
+    templates: Vec<TemplateChoice<'a>>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct TemplateChoice<'a> {
+    key: &'a str,
+    language: &'a str,
+    /// The text with its placeholders `{{1}}`, `{{2}}` and so on.
+    text: &'a str,
+    /// The configured defaults of the first placeholders, such as `{{ nick }}`.
+    defaults: &'a [String],
+}
+
+fn channels<'a>(center: &'a Center, units: &[String]) -> Vec<ChannelChoice<'a>> {
+    let is_own = |channel: &Channel| {
+        center.services.get(&channel.service).is_some_and(|service| units.contains(&service.unit))
+    };
+    let own = center.configured_channels().filter(|(_, channel)| is_own(channel));
+    own.map(|(name, channel)| channel_choice(name, channel)).collect()
+}
+
+fn channel_choice<'a>(name: &'a str, channel: &'a Channel) -> ChannelChoice<'a> {
+    let templates = channel.templates.iter().map(|(key, template)| TemplateChoice {
+        key,
+        language: &template.language,
+        text: &template.text,
+        defaults: &template.values,
+    });
+    ChannelChoice {
+        channel: name,
+        kind: channel.kind().name(),
+        title: channel.title.as_deref().unwrap_or(name),
+        service: &channel.service,
+        can_start: channel.kind().can_start(),
+        has_window: channel.reply_window().is_some(),
+        templates: templates.collect(),
+    }
 }
 
 #[derive(Serialize, ToSchema)]
@@ -105,7 +160,8 @@ fn steps<'a>(center: &'a Center, service: &Service) -> Vec<StepChoice<'a>> {
 
 /// List options for transfers, dispositions and status
 ///
-/// Units, queues, agents, services with their dispositions, and not-ready reasons, within the caller's units.
+/// Units, queues, agents, services with their dispositions, channels and not-ready reasons, within the caller's
+/// units.
 #[utoipa::path(get, path = "/v1/choices", tag = "agents", responses((status = 200, body = Choices)))]
 async fn list(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let seen = recent_overview(&shared, &*router.0).await;
@@ -165,8 +221,10 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 steps: steps(center, known),
                 is_async: known.asynchronous.enabled,
                 park_for_s: known.asynchronous.park_for / 1_000,
+                retract_within_s: known.retract_within / 1_000,
             })
             .collect(),
+        channels: channels(center, units),
         reasons: reasons.into_iter().collect(),
     }
 }

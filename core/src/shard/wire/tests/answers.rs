@@ -241,6 +241,7 @@ fn a_board() -> BTreeMap<String, QueueStatus> {
 fn an_overview() -> Overview {
     let waits = SessionOverview {
         overdue: None,
+        channel: None,
         id: SESSION,
         unit: "main".into(),
         service: "chat".into(),
