@@ -23,6 +23,13 @@ Emails and CRM requests are printed here.
 
 /// The files in `config` that `--channels` joins with the simulator's tables.
 const CHANNELS_CENTER: [&str; 4] = ["demo.toml", "demo-flow.toml", "demo-routing.toml", "demo-channels.toml"];
+/// The template that the simulated WhatsApp account has approved.
+const TEMPLATE: &str = r#"
+[channel.whatsapp.template.follow-up]
+name = "follow_up"
+text = "Hello {{1}}, we have news about your request."
+values = ["{{ nick }}"]
+"#;
 
 /// Build Holdfast, start one node with demo agents, and print where to chat.
 #[derive(Debug, clap::Args)]
@@ -103,7 +110,7 @@ fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow
     }
     center.push_str(&simulator.text("config?service=inbox", None)?);
     let file = std::path::absolute(step::target().join("demo-channels.toml"))?;
-    std::fs::write(&file, center).with_context(|| format!("cannot write {}", file.display()))?;
+    std::fs::write(&file, center + TEMPLATE).with_context(|| format!("cannot write {}", file.display()))?;
     simulator.connect([listener(args, "--public", 7080)])?;
     println!("\n  Write as a customer    http://{}/", simulator.address);
     println!(

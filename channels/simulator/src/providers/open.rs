@@ -154,7 +154,7 @@ fn read_item(item: &Value, submission: &mut Submission) -> Result<(), Failure> {
     match text(item, "/contentType", 32)? {
         "Attachment" => {
             let (url, name) =
-                (text(item, "/attachment/url", TEXT)?, text(item, "/attachment/filename", TEXT)?);
+                (text(item, "/attachment/url", TEXT)?, optional(item, "/attachment/filename", TEXT)?);
             submission.link = Some((url.to_owned(), name.to_owned()));
         }
         "QuickReply" => message.choices.push(choice(&item["quickReply"], "/text")?),
