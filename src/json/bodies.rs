@@ -29,12 +29,24 @@ pub struct Create {
     pub text: Option<String>,
 }
 
-/// Create a session as staff or as an integration; the customer joins with the invitation.
+/// Create a session as staff or as an integration: a web chat that the customer joins with the invitation, or
+/// a conversation on a channel.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StaffCreate {
-    /// The service name.
-    pub service: String,
+    /// The service name; required unless `channel` is set.
+    #[schema(nullable = false)]
+    pub service: Option<String>,
+    /// The channel on which the first message is sent.
+    pub channel: Option<String>,
+    /// With `channel`: the customer's phone number or address.
+    pub to: Option<String>,
+    /// With `channel`: the first message.
+    pub text: Option<String>,
+    /// With `channel`: the key of an approved template, which is sent instead of `text`.
+    pub template: Option<String>,
+    /// The values of the template's placeholders, in order. An empty or missing one takes its default.
+    pub values: Option<Vec<String>>,
     /// The customer's nickname, put into the invitation.
     pub nick: Option<String>,
     /// The customer's contact details, stored with the record.
@@ -77,7 +89,7 @@ pub struct Send {
     /// plain-text fallback.
     #[schema(nullable = false)]
     pub text: Option<String>,
-    /// Staff, on a channel: the name of an approved template, which is sent instead of a text.
+    /// Staff, on a channel: the key of an approved template, which is sent instead of a text.
     pub template: Option<String>,
     /// The values of the template's placeholders, in order. An empty or missing one takes its default.
     pub values: Option<Vec<String>>,

@@ -10,6 +10,7 @@ import capacity
 import collaboration
 import contacts
 import notifications
+import sending
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from moderation import blocking_and_retraction
 from openapi_spec_validator import OpenAPIV31SpecValidator
@@ -205,6 +206,7 @@ class Documents(unittest.TestCase):
             contacts.tour(listeners)
         asynchronous.tour(all_documents)
         notifications.tour(all_documents)
+        sending.tour(all_documents)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")

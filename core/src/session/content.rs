@@ -236,6 +236,14 @@ impl Rich {
     }
 }
 
+impl Template {
+    /// A value with each run of white space as one space, because WhatsApp rejects line breaks and tabs.
+    #[must_use]
+    pub fn collapse(value: &str) -> String {
+        value.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+}
+
 impl Content {
     /// Quick replies from ids and titles.
     pub fn quick_replies(choices: impl IntoIterator<Item = (String, String)>) -> Self {

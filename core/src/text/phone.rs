@@ -23,6 +23,17 @@ pub fn e164(typed: &str, region: Option<&str>) -> Option<String> {
         .then(|| number.format_as(PhoneNumberFormat::E164).into_owned())
 }
 
+/// The E.164 form of a number to which a message is sent. Providers write the country code without a plus sign,
+/// so a number that is not in use in `region` is also tried in that form.
+#[must_use]
+pub fn recipient(typed: &str, region: Option<&str>) -> Option<String> {
+    let is_in_use =
+        |number: &String| PHONE_NUMBER_UTIL.parse(number, None).is_ok_and(|number| number.is_valid());
+    let (as_typed, international) = (e164(typed, region), e164(&format!("+{typed}"), None));
+    let in_use = as_typed.iter().chain(&international).find(|number| is_in_use(number)).cloned();
+    in_use.or(as_typed).or(international)
+}
+
 /// The other form in which messaging providers write an E.164 number: with or without the ninth digit of
 /// Brazil's mobile numbers, the 1 after Mexico's country code, or the 9 after Argentina's.
 #[must_use]

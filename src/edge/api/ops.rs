@@ -7,8 +7,10 @@ use axum::response::{IntoResponse, Response};
 
 use crate::edge::ApiState;
 use crate::edge::http::meter::Sent;
-use crate::json::errors::Problem;
+use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
+use crate::session::content::Rich;
+use crate::session::event::MESSAGING_LEVEL;
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::{Principal, capacity};
 use crate::types::{MessageId, Seq, SessionId};
@@ -22,6 +24,13 @@ pub async fn write(
     act: Act,
 ) -> Result<Response, Problem> {
     let (id, after) = id;
+    // An owner of an older release would ignore these fields.
+    if let Act::Send { rich, reply_to, .. } = &act
+        && (reply_to.is_some() || matches!(rich.as_deref(), Some(Rich::Template(_))))
+        && shared.router.center().level < MESSAGING_LEVEL
+    {
+        return Err(Code::LevelTooLow.into());
+    }
     let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
     let sent = Sent::begin(&shared.runtime);
     let result = capacity::ask(&*shared.router, who, session, request).await.map_err(Problem::from);

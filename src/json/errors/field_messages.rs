@@ -24,6 +24,9 @@ fn label(field: &str) -> &'static str {
         "cursor" => "The cursor",
         "content" => "The content",
         "answer" => "The answer",
+        "template" => "A template",
+        "values" => "The values",
+        "reply_to" => "`reply_to`",
         _ => "The request",
     }
 }

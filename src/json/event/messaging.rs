@@ -59,13 +59,13 @@ impl<'a> MessageMetaJson<'a> {
 #[schema(as = SentTemplate)]
 pub struct TemplateJson<'a> {
     /// Its key in the channel's configuration.
-    name: &'a str,
+    key: &'a str,
     values: &'a [String],
 }
 
 impl<'a> From<&'a Template> for TemplateJson<'a> {
     fn from(template: &'a Template) -> Self {
-        Self { name: &template.key, values: &template.values }
+        Self { key: &template.key, values: &template.values }
     }
 }
 

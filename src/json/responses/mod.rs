@@ -1,6 +1,7 @@
 //! Response bodies that several routes or the WebSocket share. The doc comments are public API documentation.
 
 pub mod board;
+pub mod channel;
 mod consult;
 pub mod routing;
 pub mod session;

@@ -5,4 +5,5 @@ mod inbound;
 mod moderation;
 mod push;
 mod resume;
+mod sending;
 mod support;

@@ -207,12 +207,12 @@ impl Session {
         }
         match &request.act {
             Act::Send { text, rich, audience, reply_to } => {
-                return self
-                    .message(caller, (text, rich.as_deref(), *reply_to), *audience, rules)
-                    .map(direct);
+                let content = (text.as_str(), rich.as_deref(), *reply_to);
+                return self.send(caller, content, *audience, rules, now).map(direct);
             }
             Act::Notice { notice, audience } => {
-                return self.notice(caller, notice, *audience, rules).map(direct);
+                let decision = self.notice(caller, notice, *audience, rules)?;
+                return self.admit_to_channel(decision, rules, now).map(direct);
             }
             Act::Typing { on, preview } => return self.typing(caller, *on, preview.as_deref()).map(direct),
             Act::Data { set, remove } => return self.change_data(caller, set, remove).map(direct),
@@ -368,6 +368,7 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Adds an event, and applies it to the copy of the state.
     fn push(&mut self, by: Actor, audience: Audience, what: EventKind) {
+        let what = self.fit_to_channel(&by, audience, what);
         let state = self.state.to_mut();
         let event = Event { seq: state.seq.next(), at: self.now, by, audience, id: None, masked: 0, what };
         state.apply(&event);

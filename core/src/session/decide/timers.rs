@@ -171,11 +171,17 @@ impl Session {
                 each(self.line.wait_from.plus(timers.longest_wait), Due::LongestWait);
             }
         } else {
-            self.idle_deadlines(presence, timers, each);
+            self.idle_deadlines(presence, rules, each);
         }
     }
 
-    fn idle_deadlines(&self, presence: &Presence, timers: &Timers, each: &mut impl FnMut(Time, Due)) {
+    fn idle_deadlines(
+        &self,
+        presence: &Presence,
+        rules: &DecisionContext<'_>,
+        each: &mut impl FnMut(Time, Due),
+    ) {
+        let timers = &rules.service.timers;
         let alert_after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
         let close_after = self.idle.close_after.unwrap_or(timers.idle_close_after);
         let grace = close_after.clamp(TYPING_GRACE.0, TYPING_GRACE.1);
@@ -187,7 +193,7 @@ impl Session {
             |at: Time, due| each(typing_until.map_or(at, |until| until.clamp(at, at.plus(most))), due);
         match self.idle_closes {
             None if alert_after == Timers::OFF => {}
-            None => each(self.last_talk.plus(alert_after), Due::IdleAlert),
+            None => each(self.idle_alert_time(self.last_talk.plus(alert_after), rules), Due::IdleAlert),
             Some(closes) if timers.idle_alert2_after.is_some() && !self.idle.alerted_twice => {
                 each(Time(closes.0.saturating_sub(close_after)), Due::IdleAlert);
             }
@@ -233,7 +239,12 @@ impl DecisionBuilder<'_> {
                 let timers = &self.rules.service.timers;
                 let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());
                 let close_after = self.state.idle.close_after.unwrap_or(timers.idle_close_after);
-                let closes_at = self.now.plus(second.unwrap_or(0)).plus(close_after);
+                // An alert that was sent early, before the reply window closes, does not advance the close.
+                let alert_after = self.state.idle.alert_after.unwrap_or(timers.idle_alert_after);
+                let planned =
+                    self.state.idle_closes.is_none().then(|| self.state.last_talk.plus(alert_after));
+                let closes_at =
+                    self.now.max(planned.unwrap_or_default()).plus(second.unwrap_or(0)).plus(close_after);
                 self.system(Audience::All, EventKind::IdleAlert { closes_at });
                 self.say_service_text(ServiceText::Idle);
             }

@@ -1,7 +1,7 @@
 //! The act of taking a conversation without an offer.
 
 use crate::codec::{Row, not_redacted};
-use crate::session::event::{Consult, Target};
+use crate::session::event::{Consult, StartOnChannel, Target};
 use crate::session::input::Act;
 use crate::types::{AgentId, ReservationId, Time};
 
@@ -50,7 +50,13 @@ impl Act {
     /// Whether the session may reply to this act with a [`Demand`].
     #[must_use]
     pub const fn may_need_capacity(&self) -> bool {
-        matches!(self, Self::Pull(_) | Self::Consult(_) | Self::Transfer { target: Target::Agent(_) })
+        matches!(
+            self,
+            Self::Pull(_)
+                | Self::Consult(_)
+                | Self::StartOnChannel(_)
+                | Self::Transfer { target: Target::Agent(_) }
+        )
     }
 
     /// The act to send once its [`Demand`] is met. A consult needs no reservation.
@@ -62,6 +68,9 @@ impl Act {
                 Self::Pull(Pull { from: None, to: Some(to), reservation })
             }
             Self::Consult(consult) => Self::Consult(Consult { checked: true, ..consult }),
+            Self::StartOnChannel(start) => {
+                Self::StartOnChannel(Box::new(StartOnChannel { reservation, ..*start }))
+            }
             other => other,
         }
     }

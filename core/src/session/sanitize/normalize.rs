@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use super::Text;
 use super::validate::forbidden;
 use crate::masking::is_json;
-use crate::session::content::Rich;
+use crate::session::content::{Rich, Template};
 use crate::session::event::Notice;
 use crate::session::input::Act;
 use crate::text::normalize::{line, lines};
@@ -36,6 +36,9 @@ fn normalize(text: Text<'_>) {
         Text::Lines(text) | Text::Preview(text) => rewrite(text, lines),
         Text::Url(url) => normalize_url(url),
         Text::Data(data) => storable(data),
+        Text::Rich(Rich::Template(template)) => {
+            template.values.iter_mut().for_each(|value| *value = Template::collapse(&lines(value)));
+        }
         Text::Rich(rich) => {
             let has_json = matches!(rich, Rich::Attributes(_));
             rich.texts(|text| if has_json && is_json(text) { storable(text) } else { rewrite(text, lines) });

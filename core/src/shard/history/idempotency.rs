@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use crate::session::content::Rich;
-use crate::session::event::{Actor, Consult, Event, EventKind, Notice, OfferEnd, SessionInit, TagChange};
+use crate::session::content::{Rich, Template};
+use crate::session::event::{
+    Actor, Consult, Event, EventKind, Notice, OfferEnd, SessionInit, StartOnChannel, TagChange,
+};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::Receipt;
@@ -155,13 +157,22 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::RemoveDeliveryTarget(_) => matches!(kind, Kind::DeliveryTargetRemoved(_)),
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
         Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
-        Act::StartOnChannel(start) => same_message(&start.text, start.rich.as_deref(), event),
+        Act::StartOnChannel(start) => same_start(start, event),
         // The node derives these ids itself, and a provider may change the content of a redelivery.
         Act::ReceiveChannelEvent(_)
         | Act::RecordDelivery(_)
         | Act::AttachmentStored(_)
         | Act::AttachmentFailed(_) => true,
     }
+}
+
+/// What was masked in a template's values is counted in `Created`, so only the keys are compared.
+fn same_start(start: &StartOnChannel, event: &Event) -> bool {
+    if let Some(Rich::Template(asked)) = start.rich.as_deref() {
+        let key = Rich::Template(Template { key: asked.key.clone(), ..Template::default() });
+        return same_message("", Some(&key), event);
+    }
+    same_message(&start.text, start.rich.as_deref(), event)
 }
 
 fn same_message(text: &str, rich: Option<&Rich>, event: &Event) -> bool {

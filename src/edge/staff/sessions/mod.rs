@@ -1,8 +1,10 @@
 //! Sessions for staff: creating one, inviting a customer, joining, and the status.
 
+mod channel;
 mod events;
 mod files;
 mod routing;
+mod start;
 
 use axum::Json;
 use axum::http::StatusCode;
@@ -33,25 +35,33 @@ use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {
     handlers![create, invite, join, show]
+        .merge(channel::routes())
         .merge(events::routes())
         .merge(files::routes())
         .merge(routing::routes())
 }
 
-/// Create a session for a customer who joins later
+/// Create a session for a customer who joins later, or start a conversation on a channel
 ///
-/// Returns an invitation unless `invite` is false. With an `Idempotency-Key`, a retry returns the same
-/// session.
+/// A web chat returns an invitation unless `invite` is false. With an `Idempotency-Key`, a retry returns the
+/// same session.
 #[utoipa::path(post, path = "/v1/sessions", tag = "sessions", request_body = bodies::StaffCreate,
-    params(("Idempotency-Key" = Option<String>, Header)), responses((status = 201, body = Invited)))]
+    params(("Idempotency-Key" = Option<String>, Header)), responses((status = 201, body = Invited),
+        (status = 409, description = "session_open (`Location` names the session), reply_window_closed or opted_out")))]
 async fn create(
     shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     key: Key,
     Body(body): Body<bodies::StaffCreate>,
 ) -> Result<Response, Problem> {
+    if start::is_requested(&body) {
+        return Box::pin(start::on_channel(&shared, &**router, caller, &key, body)).await;
+    }
     let center = shared.router.center();
-    let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
+    let missing = || Problem::field(Code::MalformedJson, "service", "missing field `service`");
+    let service = body.service.ok_or_else(missing)?;
+    let (name, service) = meant(&center.services, &service).ok_or_else(no_service)?;
     if !caller.who.units.contains(&service.unit) {
         return Err(no_service());
     }

@@ -37,7 +37,7 @@ impl Session {
     ) -> Result<Option<Box<Rich>>, Refusal> {
         rich.check()?;
         if matches!(rich, Rich::Template(_)) {
-            return Err(Refusal::NoChannel);
+            return Err(Refusal::NotAllowed);
         }
         if let (Rich::Answer(answer), Some(question)) = (rich, &self.question) {
             question.check(answer)?;

@@ -181,7 +181,7 @@ impl Session {
     pub(super) fn announce_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
-        let at = self.flow.as_ref().filter(|_| waits)?;
+        let at = self.flow.as_ref().filter(|_| waits && !self.is_on_paid_channel(rules))?;
         let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
         Some(told.plus(line.every))
     }
@@ -246,8 +246,13 @@ impl<'a> DecisionBuilder<'a> {
             return false;
         };
         let step = service.asynchronous.wake_step.as_ref().and_then(|step| flow.find(step));
+        // A conversation that the business started on a channel was parked before its flow began.
+        let is_new = self.state.flow.is_none() && self.state.channel().is_some();
+        let step = step.or(is_new.then_some(0));
         let Some(place) = step.filter(|place| !flow.is_after(*place)) else { return false };
-        self.end_step(result);
+        if !is_new {
+            self.end_step(result);
+        }
         self.enter_from(FlowPosition { name, flow, place: None }, Some(place));
         true
     }

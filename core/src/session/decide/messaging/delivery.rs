@@ -250,6 +250,7 @@ impl DecisionBuilder<'_> {
             None if !is_queued => return Err(Refusal::NoMessage),
             Some(_) | None => return Err(Refusal::NotFailed),
         }
+        self.state.require_resendable(&caller.by, seq, self.rules, self.now)?;
         let resend = ResendRequested { target: state.id, seq };
         self.push(caller.by.clone(), Audience::Staff, EventKind::ResendRequested(resend));
         Ok(())

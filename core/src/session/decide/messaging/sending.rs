@@ -1,10 +1,141 @@
-//! The rules for sending on a channel: reply windows, quotas, opt-outs, templates and loops.
+//! The rules for sending on a channel: reply windows, quotas, opt-outs, templates and loops. A request that
+//! breaks them is rejected. Nobody would receive the rejection of a flow's message, so that one is replaced by
+//! its step's template, or stored with the reason why the channel skips it.
 
-use crate::session::event::MessageMeta;
-use crate::session::{Refusal, Session};
-use crate::types::Seq;
+use crate::center::messaging::Channel;
+use crate::limits;
+use crate::session::content::{Rich, Template};
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::event::{Actor, DeliveryReason, EventKind, HOUR, MessageMeta, Notice};
+use crate::session::state::messaging::sending::Sender;
+use crate::session::{Decision, DecisionContext, Refusal, Session};
+use crate::types::{Audience, Seq, Time};
 
 impl Session {
+    /// Decides a message, which may be a template.
+    pub(in crate::session::decide) fn send(
+        &self,
+        caller: &Caller<'_>,
+        (text, rich, reply_to): (&str, Option<&Rich>, Option<Seq>),
+        audience: Audience,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        let Some(Rich::Template(asked)) = rich else {
+            let decision = self.message(caller, (text, rich, reply_to), audience, rules)?;
+            return self.admit_to_channel(decision, rules, now);
+        };
+        if caller.rank == Rank::Customer {
+            return Err(Refusal::NotAllowed);
+        }
+        let (text, template) = self.fill_template(asked, rules, now)?;
+        let mut decision = self.message(caller, (&text, None, reply_to), audience, rules)?;
+        let Some(draft) = decision.drafts.first_mut() else { return Ok(decision) };
+        if self.channel_sender(&draft.by, draft.audience, &draft.what).is_none() {
+            return Err(Refusal::Malformed { field: "template", wants: "can be sent only to the customer" });
+        }
+        if let EventKind::Message { rich, .. } = &mut draft.what {
+            *rich = Some(Box::new(Rich::Template(template)));
+        }
+        self.admit_to_channel(decision, rules, now)
+    }
+
+    /// Rejects the decision on a message or notice that may not go to the channel now.
+    pub(in crate::session::decide) fn admit_to_channel(
+        &self,
+        decision: Decision,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        if let Some(draft) = decision.drafts.first()
+            && self.channel_sender(&draft.by, draft.audience, &draft.what).is_some()
+        {
+            let is_template = draft.what.is_template();
+            self.require_sendable(&draft.by, is_template, rules, now)?;
+        }
+        Ok(decision)
+    }
+
+    /// Rejects a request to send message `seq` again. Only the latest template is known to be one.
+    pub(super) fn require_resendable(
+        &self,
+        by: &Actor,
+        seq: Seq,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<(), Refusal> {
+        self.require_sendable(by, seq == self.messaging.sending.last_template, rules, now)
+    }
+
+    fn require_sendable(
+        &self,
+        by: &Actor,
+        is_template: bool,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<(), Refusal> {
+        match self.check_sending(self.sender(by), is_template, rules, now) {
+            Ok(()) => Ok(()),
+            Err(DeliveryReason::OptedOut) => Err(Refusal::OptedOut),
+            Err(DeliveryReason::AutomaticLimit) => {
+                Err(Refusal::TooFast { retry_ms: self.send_history().automatic_pause(now).unwrap_or(0) })
+            }
+            Err(_) => Err(Refusal::ReplyWindowClosed),
+        }
+    }
+
+    fn check_sending(
+        &self,
+        sender: Sender,
+        is_template: bool,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<(), DeliveryReason> {
+        let history = self.send_history();
+        if self.is_opted_out() {
+            return Err(DeliveryReason::OptedOut);
+        }
+        if sender == Sender::Automatic && history.automatic_pause(now).is_some() {
+            return Err(DeliveryReason::AutomaticLimit);
+        }
+        let window = self.channel_settings(rules).and_then(Channel::reply_window).filter(|_| !is_template);
+        window.map_or(Ok(()), |window| history.check_window(window, sender == Sender::Agent, now))
+    }
+
+    /// The text and the stored form of a template, with defaults in place of empty values.
+    fn fill_template(
+        &self,
+        asked: &Template,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<(String, Template), Refusal> {
+        let channel = self.channel_settings(rules).ok_or(Refusal::NoChannel)?;
+        let template = channel.templates.get(&asked.key).ok_or(Refusal::NoTemplate)?;
+        if asked.values.len() > template.placeholders() {
+            let wants = "must not outnumber the template's placeholders";
+            return Err(Refusal::Malformed { field: "values", wants });
+        }
+        let context = self.template_context(rules, now);
+        let value = |at: usize| {
+            let given = asked.values.get(at).map(|value| Template::collapse(value));
+            let default = || {
+                let rendered = Template::collapse(&context.render(template.values.get(at)?).ok()?);
+                // Collapsing may have joined the parts of a sensitive value.
+                Some(rules.masks.hide(&rendered).text.into_owned())
+            };
+            given.filter(|value| !value.is_empty()).or_else(default).filter(|value| !value.is_empty())
+        };
+        let values: Option<Vec<String>> = (0..template.placeholders()).map(value).collect();
+        let wants = "must fill every placeholder whose default is missing or empty";
+        let values = values.ok_or(Refusal::Malformed { field: "values", wants })?;
+        let text = template.fill(&values);
+        if text.len() > limits::TEXT_BYTES {
+            return Err(Refusal::TooLarge { field: "text", limit: limits::TEXT_BYTES as u64 });
+        }
+        let (name, language) = (template.name.clone(), template.language.clone());
+        Ok((text, Template { key: asked.key.clone(), values, name, language }))
+    }
+
     /// The facts of a message that quotes event `reply_to`.
     pub(in crate::session::decide) fn quote(
         &self,
@@ -17,5 +148,78 @@ impl Session {
             }
             Some(_) => Ok(Some(Box::new(MessageMeta { reply_to, ..MessageMeta::default() }))),
         }
+    }
+
+    /// The time of an idle alert that is planned for `at`: an hour before the reply window closes, if the
+    /// customer would otherwise not get it and the silence has begun by then.
+    pub(in crate::session::decide) fn idle_alert_time(&self, at: Time, rules: &DecisionContext<'_>) -> Time {
+        let window = self.channel_settings(rules).and_then(Channel::reply_window);
+        let end = window.and_then(|window| self.send_history().window_end(window, false));
+        let early = end.filter(|end| at >= *end).map(|end| Time(end.0.saturating_sub(HOUR)));
+        // A customer who waits for the agent's first reply is not idle, and is requeued instead.
+        let is_unanswered = self.deadlines.unanswered && self.assigned().is_some();
+        early.filter(|early| *early > self.last_talk && !is_unanswered).unwrap_or(at)
+    }
+
+    /// Whether the provider bills each message.
+    pub(in crate::session::decide) fn is_on_paid_channel(&self, rules: &DecisionContext<'_>) -> bool {
+        self.channel_settings(rules).is_some_and(Channel::is_paid)
+    }
+
+    fn channel_settings<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Channel> {
+        rules.center.configured_channel(&self.channel()?.name)
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// The event as it is stored. Only an automatic message that may not go to the channel changes.
+    pub(in crate::session::decide) fn fit_to_channel(
+        &self,
+        by: &Actor,
+        audience: Audience,
+        what: EventKind,
+    ) -> EventKind {
+        if self.state.channel_sender(by, audience, &what) != Some(Sender::Automatic) {
+            return what;
+        }
+        let is_template = what.is_template();
+        let Err(mut reason) = self.state.check_sending(Sender::Automatic, is_template, self.rules, self.now)
+        else {
+            return what;
+        };
+        if matches!(reason, DeliveryReason::ReplyWindowClosed | DeliveryReason::QuotaExceeded)
+            && let Some(asked) = self.step_template()
+        {
+            match self.state.fill_template(&asked, self.rules, self.now) {
+                Ok((text, template)) => {
+                    return EventKind::Message {
+                        text,
+                        rich: Some(Box::new(Rich::Template(template))),
+                        meta: None,
+                    };
+                }
+                Err(_) => reason = DeliveryReason::Template,
+            }
+        }
+        let meta = Some(Box::new(MessageMeta { skip: Some(reason), ..MessageMeta::default() }));
+        if let EventKind::Message { text, rich, .. } = what {
+            EventKind::Message { text, rich, meta }
+        } else if let EventKind::Notice(Notice::Url(text)) = what {
+            // A notice has no place for the reason.
+            EventKind::Message { text, rich: None, meta }
+        } else {
+            what
+        }
+    }
+
+    /// The current step's template, unless the step has already sent it or the message is the idle alert's.
+    fn step_template(&self) -> Option<Template> {
+        let key = self.state.custom_step(self.rules)?.template.clone()?;
+        let entered = self.state.flow.as_ref()?.own.as_ref()?.seq;
+        // The flow may have joined between the alert and its text.
+        let is_alert =
+            self.drafts.iter().rev().take(2).any(|draft| matches!(draft.what, EventKind::IdleAlert { .. }));
+        let is_unused = self.state.messaging.sending.last_template < entered;
+        (is_unused && !is_alert).then(|| Template { key, ..Template::default() })
     }
 }

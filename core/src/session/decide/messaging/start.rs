@@ -1,18 +1,83 @@
-//! Starts a conversation on a channel, for an agent or an API key.
+//! Starts a conversation on a channel. An agent gets it as in a pull, so the request is decided twice. An API
+//! key's conversation is parked until the customer replies.
 
-use crate::session::event::StartOnChannel;
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{
+    Actor, DeliveryTarget, Demand, EventKind, OnDue, Parked, PullReservation, StartOnChannel, StepState,
+    TargetKind,
+};
 use crate::session::input::ActRequest;
-use crate::session::{Decision, DecisionContext, Refusal, Session};
-use crate::types::Time;
+use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::types::{AgentId, Audience, Time, Via};
+
+/// The step of the default flow in which an agent has the conversation.
+const AGENT_STEP: &str = "agent";
 
 impl Session {
     pub(super) fn start_on_channel(
         &self,
-        _request: &ActRequest,
-        _start: &StartOnChannel,
-        _rules: &DecisionContext<'_>,
-        _now: Time,
+        request: &ActRequest,
+        start: &StartOnChannel,
+        rules: &DecisionContext<'_>,
+        now: Time,
     ) -> Result<Decision, Refusal> {
-        Err(Refusal::NotAllowed)
+        if !matches!(request.by, Actor::Staff(_) | Actor::Integration(_)) {
+            return Err(Refusal::NotAllowed);
+        }
+        if self.phase != Phase::Unborn {
+            return Err(Refusal::SessionOpen);
+        }
+        let origin = start.birth.channel.as_deref().ok_or(Refusal::NoChannel)?;
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.require_collaboration_level()?;
+        builder.create(&request.by, &start.birth, Some(&start.nick), None)?;
+        let target = DeliveryTarget::new(TargetKind::Channel, &origin.name, &origin.address);
+        builder.add_target(DeliveryTarget { party: builder.state.channel_party(), ..target })?;
+        builder.first_message(request, start)?;
+        if let Actor::Staff(agent) = &request.by {
+            builder.assign_to_starter(agent, start.reservation)?;
+        } else {
+            let due = now.plus(rules.service.asynchronous.park_for);
+            builder.park_as(&request.by, Parked { workbin: None, due, on_due: OnDue::Close });
+        }
+        Ok(builder.finish())
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// The message gets the request's id, so that a retry is compared with it.
+    fn first_message(&mut self, request: &ActRequest, start: &StartOnChannel) -> Result<(), Refusal> {
+        let caller = self.state.caller(&request.by, self.rules)?;
+        let content = (start.text.as_str(), start.rich.as_deref(), None);
+        let decision = self.state.send(&caller, content, Audience::All, self.rules, self.now)?;
+        let first = self.drafts.len();
+        for draft in decision.drafts {
+            self.push(draft.by, draft.audience, draft.what);
+        }
+        if let Some(message) = self.drafts.get_mut(first) {
+            message.id = Some(request.id.clone());
+        }
+        Ok(())
+    }
+
+    fn assign_to_starter(
+        &mut self,
+        agent: &AgentId,
+        reserved: Option<PullReservation>,
+    ) -> Result<(), Refusal> {
+        let Some(reserved) = reserved else {
+            let (agent, queue, weight) = (agent.clone(), self.queue_name(), self.conversation_weight());
+            return Err(Refusal::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance: 0 })));
+        };
+        if self.now >= reserved.deadline {
+            return Err(Refusal::NoOffer);
+        }
+        let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via: Via::Pull };
+        self.push(Actor::Staff(agent.clone()), Audience::Staff, assigned);
+        // The default flow would greet the customer after the agent's message. A custom flow does not.
+        if self.state.flow_position(self.rules).is_none() {
+            self.at_step_for(Audience::Staff, AGENT_STEP.to_owned(), StepState::Begun);
+        }
+        Ok(())
     }
 }

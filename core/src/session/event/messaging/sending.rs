@@ -1,8 +1,10 @@
 //! The types of the rules for sending on a channel, and the act that starts a conversation there.
 
+use super::DeliveryReason;
+use crate::center::messaging::ReplyWindow;
 use crate::codec::{Redacted, Row, not_redacted};
 use crate::session::content::Rich;
-use crate::session::event::{PullReservation, SessionInit};
+use crate::session::event::{EventKind, PullReservation, SessionInit};
 use crate::types::Time;
 
 /// What the rules for sending remember about a thread. Each conversation passes it on to the next.
@@ -23,10 +25,55 @@ pub struct SendHistory {
 
 not_redacted!(SendHistory);
 
+/// Automatic messages per thread and hour, which stops two automatic responders from answering each other.
+const AUTOMATIC_MAX: u32 = 30;
+pub(crate) const HOUR: u64 = 3_600_000;
+
+impl SendHistory {
+    /// When the reply window closes or closed; `None` if the customer has never written.
+    #[must_use]
+    pub fn window_end(&self, window: ReplyWindow, is_agent: bool) -> Option<Time> {
+        Some(self.last_inbound?.plus(if is_agent { window.agent } else { window.automatic }))
+    }
+
+    /// Checks the reply window and its quota, which do not apply to templates.
+    ///
+    /// # Errors
+    /// Which of them forbids a message.
+    pub fn check_window(&self, window: ReplyWindow, is_agent: bool, now: Time) -> Result<(), DeliveryReason> {
+        if self.window_end(window, is_agent).is_none_or(|end| now >= end) {
+            Err(DeliveryReason::ReplyWindowClosed)
+        } else if window.quota.is_some_and(|quota| self.sent >= quota) {
+            Err(DeliveryReason::QuotaExceeded)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Milliseconds until automatic messages may be sent again; `None` if they may be now.
+    pub(crate) fn automatic_pause(&self, now: Time) -> Option<u64> {
+        let rest = self.automatic_since.plus(HOUR).since(now);
+        (self.automatic >= AUTOMATIC_MAX && rest > 0).then_some(rest)
+    }
+
+    pub(crate) const fn count_automatic(&mut self, now: Time) {
+        if self.automatic == 0 || now.since(self.automatic_since) >= HOUR {
+            (self.automatic_since, self.automatic) = (now, 0);
+        }
+        self.automatic = self.automatic.saturating_add(1);
+    }
+}
+
+impl EventKind {
+    pub(crate) fn is_template(&self) -> bool {
+        matches!(self, Self::Message { rich: Some(rich), .. } if matches!(**rich, Rich::Template(_)))
+    }
+}
+
 /// A request by an agent or an API key to start a conversation on a channel.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct StartOnChannel {
-    /// Its `channel` is set.
+    /// Without a `channel`, the request only finds out whether its id is a duplicate.
     #[peer(1)]
     pub birth: Box<SessionInit>,
     /// The customer's nickname.

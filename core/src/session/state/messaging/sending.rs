@@ -2,7 +2,8 @@
 
 use crate::codec::Row;
 use crate::session::Session;
-use crate::session::event::SendHistory;
+use crate::session::event::{Actor, EventKind, Notice, SendHistory};
+use crate::types::{Audience, Role, Seq};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct SendingState {
@@ -11,6 +12,20 @@ pub(crate) struct SendingState {
     pub(crate) history: Option<Box<SendHistory>>,
     #[store(2)]
     pub(crate) opted_out: bool,
+    /// The latest message that is a template.
+    #[store(3, default)]
+    pub(crate) last_template: Seq,
+}
+
+/// The author of a message to a channel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Sender {
+    /// A human agent or supervisor.
+    Agent,
+    /// A flow or a bot.
+    Automatic,
+    /// An API key or an invited guest.
+    Other,
 }
 
 impl Session {
@@ -24,5 +39,32 @@ impl Session {
     #[must_use]
     pub const fn is_opted_out(&self) -> bool {
         self.messaging.sending.opted_out
+    }
+
+    /// The sender of an event that goes to the channel; `None` for any other event.
+    pub(crate) fn channel_sender(&self, by: &Actor, audience: Audience, what: &EventKind) -> Option<Sender> {
+        let customer = self.channel_party()?;
+        let is_content = matches!(
+            what,
+            EventKind::Message { .. } | EventKind::Notice(Notice::File { .. } | Notice::Url(_))
+        );
+        let is_sent = is_content
+            && (audience == Audience::All || audience == Audience::Only(customer))
+            && *by != Actor::Party(customer)
+            && what.meta().is_none_or(|meta| !meta.is_from_channel() && meta.skip.is_none());
+        is_sent.then(|| self.sender(by))
+    }
+
+    pub(crate) fn sender(&self, by: &Actor) -> Sender {
+        match by {
+            Actor::Party(party) => match self.find(*party).map(|here| here.party.role) {
+                Some(Role::Agent | Role::Supervisor) => Sender::Agent,
+                Some(Role::Bot | Role::Flow) => Sender::Automatic,
+                Some(Role::Customer | Role::System) | None => Sender::Other,
+            },
+            Actor::Staff(_) => Sender::Agent,
+            Actor::Integration(_) => Sender::Other,
+            Actor::System => Sender::Automatic,
+        }
     }
 }

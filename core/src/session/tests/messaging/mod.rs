@@ -6,3 +6,4 @@ mod inbound;
 mod moderation;
 mod notify;
 mod sending;
+mod start;

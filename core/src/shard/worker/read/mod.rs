@@ -313,7 +313,7 @@ impl Worker {
                             head,
                             parties,
                             seq,
-                            staffing: Staffing::default(),
+                            staffing: Staffing::of(&session, &reader),
                             position: None,
                             wait_s: None,
                             data,

@@ -1,0 +1,80 @@
+//! Tests of conversations that agents and API keys start on a channel.
+
+use super::sending::{WINDOW_CLOSED, birth_on, customer_writes, outgoing, template, with_channels};
+use crate::session::content::Rich;
+use crate::session::event::{Actor, PullReservation, SendHistory, StartOnChannel};
+use crate::session::input::Act;
+use crate::session::{Phase, Session};
+use crate::types::{PartyId, ReservationId};
+
+const FLOW: &str = r#"{ step = "topic", ask = "What is it about?" }, { step = "queue", queue = "support" }"#;
+
+fn start(channel: &str, text: &str, rich: Option<Box<Rich>>) -> Act {
+    let birth = birth_on(channel, SendHistory::default());
+    let (nick, text) = ("Ann".into(), text.into());
+    Act::StartOnChannel(Box::new(StartOnChannel { birth, nick, text, rich, reservation: None }))
+}
+
+fn agent(session: &Session) -> Option<&str> {
+    session.assigned().map(|(agent, _)| agent.0.as_str())
+}
+
+#[test]
+fn an_agent_needs_capacity_and_gets_the_conversation_without_a_greeting() {
+    for flow in ["", FLOW] {
+        let mut play = with_channels(flow);
+        play.service.greeting = Some("Welcome".into());
+        play.ask(play.by("eve"), start("sms", "Hello", None));
+        assert!(play.said.contains("capacity must be reserved"), "{}", play.said);
+        let reservation = |deadline| Some(PullReservation { id: ReservationId(9), deadline });
+        play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now)));
+        assert_eq!(play.session.phase(), Phase::Unborn, "the reservation has expired");
+        play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now.plus(1))));
+        customer_writes(&mut play, "sms");
+        assert_eq!((agent(&play.session), outgoing(&play)), (Some("eve"), vec![("Hello", None)]));
+        assert!(play.session.next_send().is_some());
+        play.script("0:05 eve leaves");
+        assert_eq!(play.session.queue(), Some("support"));
+    }
+}
+
+#[test]
+fn an_api_keys_conversation_is_parked_and_a_reply_starts_its_flow() {
+    for (flow, asks) in [("", false), (FLOW, true)] {
+        let mut play = with_channels(flow);
+        play.ask(play.by("crm"), start("wa", "", template("hello", &[])));
+        assert_eq!(outgoing(&play), [("Hello Ann", None)]);
+        assert!(play.session.is_parked() && play.session.head().parking.unwrap().workbin.is_none());
+        customer_writes(&mut play, "wa");
+        assert_eq!((play.session.asks(&play.center), play.session.queue().is_some()), (asks, !asks));
+    }
+}
+
+#[test]
+fn an_unanswered_conversation_closes_at_its_due_time() {
+    let mut play = with_channels(FLOW);
+    play.ask(play.by("crm"), start("sms", "Hello", None));
+    play.pass(play.now.plus(play.service.asynchronous.park_for - 1));
+    assert_eq!(play.session.phase(), Phase::Online);
+    play.script("+1ms clock");
+    assert!(play.session.phase() > Phase::Online);
+    assert_eq!(outgoing(&play), [("Hello", None)]);
+}
+
+#[test]
+fn an_invalid_start_creates_nothing_and_reserves_nothing() {
+    let mut play = with_channels("");
+    for (by, act, expected) in [
+        (play.by("eve"), start("wa", "Hello", None), WINDOW_CLOSED),
+        (play.by("eve"), start("sms", "", None), "is empty"),
+        (play.by("eve"), start("sms", "", template("hello", &[])), "no such template"),
+        (Actor::Party(PartyId(1)), start("sms", "Hello", None), "may not"),
+    ] {
+        play.ask(by, act);
+        assert!(std::mem::take(&mut play.said).contains(expected), "{expected}");
+    }
+    assert_eq!(play.session.phase(), Phase::Unborn);
+    customer_writes(&mut play, "sms");
+    play.ask(play.by("crm"), start("sms", "Hello", None));
+    assert!(play.said.contains("still open"), "{}", play.said);
+}

@@ -1,0 +1,77 @@
+//! Tells staff what they can send on a conversation's channel.
+
+use axum::Json;
+use axum::response::{IntoResponse, Response};
+
+use crate::center::messaging::Channel;
+use crate::contact::ChannelAddress;
+use crate::edge::auth::{Session, Staff};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::responses::Known;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::channel::{OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel};
+use crate::json::time::Moment;
+use crate::session::content::Template;
+use crate::session::event::{Actor, MESSAGING_LEVEL};
+use crate::shard::api::Summary;
+
+pub(super) fn routes() -> Routes {
+    handlers![session_channel]
+}
+
+/// Get a conversation's channel, and what the caller can send on it
+#[utoipa::path(get, path = "/v1/sessions/{session}/channel", tag = "sessions",
+    responses((status = 200, body = SessionChannel), (status = 404, description = "no_channel")))]
+async fn session_channel(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Session(session): Session,
+) -> Result<Response, Problem> {
+    let center = shared.router.center();
+    if center.level < MESSAGING_LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
+    let summary = shared.router.summary(caller.who.clone(), session).await?;
+    let (name, state) =
+        summary.head.channel.as_deref().zip(summary.staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
+    let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
+    let flags = router.address_flags(name, &state.address).await?;
+    let traits: Option<holdfast_channels::Capabilities> = None;
+    let is_agent = matches!(&caller.who.by,
+        Actor::Staff(agent) if center.agents.get(agent).is_some_and(|agent| !agent.is_bot));
+    let (window, now) = (channel.reply_window(), shared.runtime.now());
+    let address = ChannelAddress::new(channel.kind(), &state.address);
+    let response = SessionChannel {
+        channel: name,
+        kind: channel.kind().name(),
+        title: channel.title.as_deref().unwrap_or(name),
+        address: address.as_ref().map_or(state.address.as_str(), ChannelAddress::key),
+        paid: channel.is_paid(),
+        receipts: false,
+        capabilities: traits.as_ref().map(|traits| traits.into()),
+        window: window.map(|window| ReplyWindowState {
+            open: state.history.check_window(window, is_agent, now).is_ok(),
+            closes_at: state.history.window_end(window, is_agent).map(Moment),
+        }),
+        quota: window
+            .and_then(|window| window.quota)
+            .map(|limit| ReplyQuota { limit, left: limit.saturating_sub(state.history.sent) }),
+        opted_out: state.opted_out || flags.opted_out,
+        blocked_until: flags.block.map(|block| Moment(block.until)),
+        templates: templates(channel, &summary),
+    };
+    Ok(Json(response).into_response())
+}
+
+/// The templates, with the defaults that the summary's variables can fill in.
+fn templates<'a>(channel: &'a Channel, summary: &Summary) -> Vec<OfferedTemplate<'a>> {
+    let context = Known::of(summary, "").into_context();
+    let render = |default: &String| Some(Template::collapse(&context.render(default).ok()?));
+    let offered = channel.templates.iter().map(|(key, template)| {
+        let default = |at: usize| template.values.get(at).and_then(render).unwrap_or_default();
+        let values = (0..template.placeholders()).map(default).collect();
+        OfferedTemplate { key, language: &template.language, text: &template.text, values }
+    });
+    offered.collect()
+}

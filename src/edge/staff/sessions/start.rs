@@ -1,0 +1,193 @@
+//! Starts a conversation on a channel, as the next one in the thread of the customer's address.
+
+use std::sync::Arc;
+
+use axum::http::header::LOCATION;
+use axum::response::{IntoResponse, Response};
+
+use super::invited;
+use crate::center::Center;
+use crate::center::messaging::{Channel, ChannelKind};
+use crate::contact::{ChannelAddress, InvalidIdentifier};
+use crate::edge::ApiState;
+use crate::edge::auth::Staff;
+use crate::edge::http::Key;
+use crate::edge::staff::require_writer;
+use crate::json::acts::{messaging, required};
+use crate::json::bodies::StaffCreate;
+use crate::json::errors::{Code, Problem};
+use crate::session::Refusal;
+use crate::session::event::{MESSAGING_LEVEL, SessionInit, StartOnChannel};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::messaging::inbound::{NextConversation, ThreadState};
+use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter, capacity};
+use crate::text::normalize::fold;
+use crate::text::phone;
+use crate::types::{MessageId, SessionId};
+
+/// Whether the request has any field of a conversation on a channel.
+pub(super) const fn is_requested(body: &StaffCreate) -> bool {
+    let StaffCreate { channel, to, text, template, values, .. } = body;
+    channel.is_some() || to.is_some() || text.is_some() || template.is_some() || values.is_some()
+}
+
+pub(super) async fn on_channel(
+    shared: &Arc<ApiState>,
+    router: &dyn StaffRouter,
+    caller: Staff,
+    key: &Key,
+    body: StaffCreate,
+) -> Result<Response, Problem> {
+    require_writer(&caller.who)?;
+    let center = shared.router.center();
+    if center.level < MESSAGING_LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
+    let name = required("channel", body.channel.clone())?;
+    let (channel, unit) = find_channel(&center, &caller.who, &name)?;
+    let address = address(&center, channel, &required("to", body.to.clone())?)?;
+    let start = parse(body, channel, unit, &caller.who)?;
+    let request = Request { shared, router, who: caller.who, id: key.id(shared, None)?, start };
+    match router.prepare_conversation(&name, &address).await? {
+        ThreadState::Open(session) => request.find_in(session).await?.map_or_else(|| Ok(open(session)), Ok),
+        ThreadState::Next(next) => {
+            let previous = next.birth.reopened.as_ref().map(|reopened| reopened.reopens);
+            if let Some(previous) = previous.filter(|_| key.0.is_some())
+                && let Some(response) = request.find_in(previous).await?
+            {
+                return Ok(response);
+            }
+            if previous.is_none() && !channel.kind().can_start() {
+                return Err(Problem::malformed("to", "On this channel, the customer must write first."));
+            }
+            require_consent(router, &name, &address).await?;
+            request.create(&next).await
+        }
+    }
+}
+
+/// The channel and its unit. A channel of another unit does not exist for the caller.
+fn find_channel<'a>(
+    center: &'a Center,
+    who: &Principal,
+    name: &str,
+) -> Result<(&'a Channel, &'a str), Problem> {
+    let found = center.configured_channel(name).and_then(|channel| {
+        let unit = &center.services.get(&channel.service)?.unit;
+        who.units.contains(unit).then_some((channel, unit.as_str()))
+    });
+    found.ok_or_else(|| Problem { field: Some("channel".into()), ..Code::NoChannel.into() })
+}
+
+/// The address as the provider expects it. A phone number may be typed in any common form.
+fn address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Problem> {
+    let (kind, typed) = (channel.kind(), typed.trim());
+    if ChannelAddress::new(kind, typed).is_none() {
+        return Err(Problem::malformed("to", "`to` must be 1 to 320 bytes without control characters."));
+    }
+    let is_phone = match kind {
+        // A business-scoped user id starts with a country's letters and a dot.
+        ChannelKind::Whatsapp => !typed.split_once('.').is_some_and(|(country, _)| {
+            country.len() == 2 && country.bytes().all(|byte| byte.is_ascii_uppercase())
+        }),
+        ChannelKind::Open => typed.starts_with('+'),
+        _ => kind.is_sms(),
+    };
+    if !is_phone {
+        return Ok(typed.to_owned());
+    }
+    let of_service =
+        center.services.get(&channel.service).and_then(|service| service.phone_region.as_deref());
+    let region = of_service.or(center.contact_rules().phone_region.as_deref());
+    let invalid = || Problem::field(Code::Malformed, "to", format!("`to` {}.", InvalidIdentifier::Phone));
+    phone::recipient(&fold(typed), region).ok_or_else(invalid)
+}
+
+/// The act, still without its place in the thread.
+fn parse(
+    body: StaffCreate,
+    channel: &Channel,
+    unit: &str,
+    who: &Principal,
+) -> Result<StartOnChannel, Problem> {
+    if body.service.is_some_and(|service| service != channel.service) {
+        return Err(Problem::malformed("service", "`service` must be omitted, or be the channel's service."));
+    }
+    if body.invite == Some(true) {
+        return Err(Problem::malformed("invite", "`invite` cannot be combined with `channel`."));
+    }
+    let rich = messaging::template(body.template, body.values, body.text.is_some())?;
+    if rich.is_none() && body.text.is_none() {
+        return Err(Problem::malformed("text", "A conversation on a channel needs `text` or `template`."));
+    }
+    let birth = Box::new(SessionInit {
+        service: channel.service.clone(),
+        unit: unit.to_owned(),
+        config: 0,
+        contact: body.contact.unwrap_or_default(),
+        identity: None,
+        creator: who.by.clone(),
+        data: body.data.unwrap_or_default(),
+        reopened: None,
+        channel: None,
+    });
+    let nick = body.nick.filter(|nick| !nick.trim().is_empty()).unwrap_or_else(|| "Customer".to_owned());
+    let start = StartOnChannel { birth, nick, text: body.text.unwrap_or_default(), rich, reservation: None };
+    Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
+    Ok(start)
+}
+
+async fn require_consent(router: &dyn StaffRouter, channel: &str, address: &str) -> Result<(), Problem> {
+    let flags = router.address_flags(channel, address).await?;
+    if flags.opted_out {
+        return Err(Code::OptedOut.into());
+    }
+    let detail = "This customer is blocked, so their reply would be dropped. Lift the block first.";
+    flags.block.map_or(Ok(()), |_| Err(Problem::field(Code::NotAllowed, "to", detail)))
+}
+
+/// The error that names the thread's open conversation.
+fn open(session: SessionId) -> Response {
+    let detail = "This customer already has an open conversation on this channel.";
+    let problem = Problem::field(Code::SessionOpen, "to", detail);
+    ([(LOCATION, format!("/v1/sessions/{session}"))], problem).into_response()
+}
+
+/// A valid request to start a conversation.
+struct Request<'a> {
+    shared: &'a ApiState,
+    router: &'a dyn StaffRouter,
+    who: Principal,
+    id: MessageId,
+    start: StartOnChannel,
+}
+
+impl Request<'_> {
+    /// The original response, if an earlier attempt of this request started that conversation.
+    async fn find_in(&self, session: SessionId) -> Result<Option<Response>, Problem> {
+        match self.ask(session, self.start.clone()).await {
+            Ok(receipt) => Ok(Some(invited(self.shared, session, None, Some(&receipt)))),
+            Err(RequestError::Refused(refusal)) if refusal != Refusal::IdReused => Ok(None),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    async fn create(&self, next: &NextConversation) -> Result<Response, Problem> {
+        let mut start = self.start.clone();
+        start.birth.reopened.clone_from(&next.birth.reopened);
+        start.birth.channel.clone_from(&next.birth.channel);
+        let receipt = match self.ask(next.session, start).await {
+            Err(RequestError::Refused(Refusal::SessionOpen)) => return Ok(open(next.session)),
+            result => result?,
+        };
+        // The row is only a shortcut: without it, the conversation is found from its predecessor.
+        let _ = self.router.record_conversation(next).await;
+        Ok(invited(self.shared, next.session, None, Some(&receipt)))
+    }
+
+    async fn ask(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {
+        let act = Act::StartOnChannel(Box::new(start));
+        let request = ActRequest { by: self.who.by.clone(), id: self.id.clone(), after: None, act };
+        capacity::ask(&*self.shared.router, self.who.clone(), session, request).await
+    }
+}

@@ -1,0 +1,38 @@
+"""Starting a conversation on a channel and reading its rules, checked against the documents."""
+
+import socket
+
+from harness import KEY, node
+
+CONFIGURATION = """
+[messaging]
+public_url = "http://127.0.0.1:PORT"
+[service.inbox]
+unit = "demo"
+queue = "support"
+async = true
+[channel.partner]
+kind = "open"
+service = "inbox"
+url = "http://127.0.0.1:PORT/in"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+reply_window = "1h"
+template.news = { text = "Hello {{1}}", values = ["{{ nick }}"] }
+"""
+
+
+def tour(documents):
+    # A port that refuses connections stands for the partner.
+    with socket.socket() as partner:
+        partner.bind(("127.0.0.1", 0))
+        with node(documents, CONFIGURATION.replace("PORT", str(partner.getsockname()[1]))) as listeners:
+            staff = listeners["staff"]
+            start = {"channel": "partner", "to": "user-1", "nick": "Kim", "template": "news"}
+            path = f"/v1/sessions/{staff.request('POST /v1/sessions', KEY, 201, json=start).json()['session']}"
+            staff.request("POST /v1/sessions", KEY, 409, json=start)
+            channel = staff.request(f"GET {path}/channel", KEY).json()
+            assert channel["window"] == {"open": False, "closes_at": None}, channel
+            assert channel["templates"][0]["values"] == ["Kim"], channel
+            staff.request(f"POST {path}/messages", KEY, 409, json={"text": "Hello"})
+            staff.request(f"POST {path}/messages", KEY, json={"template": "news", "reply_to": 1})
+            staff.request(f"GET {path}/events", KEY)
