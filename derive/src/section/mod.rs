@@ -13,6 +13,8 @@ use self::member::{Code, Member, summary};
 #[derive(Default)]
 struct Options {
     validate: bool,
+    /// The tag has no default.
+    required: bool,
     tag: Option<Expr>,
     select: Option<Expr>,
 }
@@ -24,9 +26,10 @@ impl Options {
             attribute.parse_nested_meta(|meta| {
                 match meta.path.require_ident()?.to_string().as_str() {
                     "validate" => options.validate = true,
+                    "required" => options.required = true,
                     "tag" => options.tag = Some(meta.value()?.parse()?),
                     "select" => options.select = Some(meta.value()?.parse()?),
-                    _ => return Err(meta.error("expected `validate`, `tag` or `select`")),
+                    _ => return Err(meta.error("expected `validate`, `required`, `tag` or `select`")),
                 }
                 Ok(())
             })?;
@@ -92,8 +95,9 @@ fn of_struct(data: &DataStruct) -> Result<Code> {
 fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Code> {
     let names: Vec<String> = data.variants.iter().map(|variant| member::key_name(&variant.ident)).collect();
     let (first, doc) = (names.first(), summary(&input.ident, &input.attrs)?);
+    let required = options.required.then(|| quote!(.required()));
     let tag = options.tag.as_ref().map(|tag| {
-        quote!(reader::Key::<_, &str>::new(#tag, #doc, reader::Choice(&[#((#names, #names)),*]), || #first))
+        quote!(reader::Key::<_, &str>::new(#tag, #doc, reader::Choice(&[#((#names, #names)),*]), || #first) #required)
     });
     let (mut arms, mut defaults) = (Code::default(), Vec::new());
     for (variant, name) in data.variants.iter().zip(&names) {

@@ -33,8 +33,9 @@ impl Amendments {
 
     /// The event as the transcript shows it; `None` if it holds unsent text.
     pub fn apply<'e>(&self, event: &'e Event) -> Option<Cow<'e, Event>> {
-        let message = if let EventKind::MessageEdited(edit) = &event.what { edit.seq } else { event.seq };
-        if self.unsent.contains(&message) {
+        let edited = if let EventKind::MessageEdited(edit) = &event.what { Some(edit.seq) } else { None };
+        let attachment = event.what.meta().and_then(|meta| meta.attachment);
+        if [Some(event.seq), edited, attachment].iter().flatten().any(|seq| self.unsent.contains(seq)) {
             return None;
         }
         let mut event = Cow::Borrowed(event);

@@ -28,7 +28,8 @@
 //! keys.
 //!
 //! An enum offers alternative sets of keys, one for each variant. The variant is named by the key
-//! `#[section(tag = "kind")]`, or by the function `#[section(select = …)]`.
+//! `#[section(tag = "kind")]`, or by the function `#[section(select = …)]`. Without
+//! `#[section(required)]`, the first variant is the default.
 
 mod findings;
 mod format;

@@ -65,7 +65,7 @@ pub struct Channel {
 
 /// The provider. Each kind has further keys.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
-#[section(tag = "kind")]
+#[section(tag = "kind", required)]
 pub enum Provider {
     /// A system of your own that exchanges signed JSON over HTTP.
     Open(Open),
@@ -176,9 +176,6 @@ impl ChannelKind {
 
 impl Channel {
     fn validate(&self, table: &mut Table<'_>) {
-        if !table.has("kind") {
-            table.at("kind").error("is required, such as kind = \"whatsapp\"");
-        }
         if table.input.name == "web" {
             table.input.error("`web` is reserved for web chat; choose another name");
         }

@@ -219,10 +219,14 @@ impl TranscriptBuilder {
     }
 }
 
-/// Applies an edit, an unsend or a retraction to the entry that it names.
-fn amend(entries: &mut Vec<TranscriptEntry>, event: &Event) {
-    if let EventKind::MessageDeleted(deleted) = &event.what {
-        entries.retain(|entry| entry.seq != deleted.seq);
+/// Applies an edit, an unsend or a retraction to the entry that it names. An unsend names a file by its
+/// pending attachment, which `notices` maps to the file's notice.
+fn amend(entries: &mut Vec<TranscriptEntry>, notices: &mut BTreeMap<Seq, Seq>, event: &Event) {
+    if let Some(attachment) = event.what.meta().and_then(|meta| meta.attachment) {
+        notices.insert(attachment, event.seq);
+    } else if let EventKind::MessageDeleted(deleted) = &event.what {
+        let seq = notices.get(&deleted.seq).unwrap_or(&deleted.seq);
+        entries.retain(|entry| entry.seq != *seq);
     } else if let EventKind::MessageEdited(edit) = &event.what
         && let Some(entry) = entries.iter_mut().rfind(|entry| entry.seq == edit.seq && entry.is_message())
     {
@@ -245,13 +249,13 @@ async fn read_transcript(
         }
         OutboundRequest::Email(email) => (&mut email.transcript, Seq(0), EMAIL_EVENTS, usize::MAX),
     };
-    let (mut entries, mut events) = (Vec::new(), 0);
+    let (mut entries, mut notices, mut events) = (Vec::new(), BTreeMap::new(), 0);
     while at < to && events < max_events {
         let page = reading::events(rows, id, chain, (at, to), limits::PAGE_EVENTS).await?;
         let Some(last) = page.last() else { break };
         (at, events) = (last.seq, events + page.len());
         for event in &page {
-            amend(&mut entries, event);
+            amend(&mut entries, &mut notices, event);
             entries.extend(builder.entry(event));
         }
     }
