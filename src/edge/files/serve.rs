@@ -19,7 +19,7 @@ use crate::edge::auth::token::{Claim, SharedFile};
 use crate::edge::http::Params;
 use crate::edge::staff::records::related_sessions::still_holds;
 use crate::files::FileCopy;
-use crate::files::kind::is_shown;
+use crate::files::kind::{is_playable, is_shown, served_as};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::limits;
@@ -41,8 +41,10 @@ pub struct Link {
     pub mime: String,
     /// Size in bytes.
     pub bytes: u64,
-    /// Whether a browser may display it inline.
+    /// Whether it is a picture that a browser may display inline.
     pub shown: bool,
+    /// Whether it is a recording, such as a voice note, that an `audio` element may play.
+    pub playable: bool,
     /// Whether the file was scanned for viruses.
     pub scanned: bool,
 }
@@ -124,6 +126,7 @@ pub async fn link(
         url: format!("/v1/files/{}", shared.signer.seal(&claim, expires)),
         expires_at: Moment(expires),
         shown: is_shown(&mime),
+        playable: is_playable(&mime),
         scanned: id.scanned,
         name,
         mime,
@@ -207,7 +210,7 @@ async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Probl
 }
 
 fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
-    headers.insert(header::CONTENT_TYPE, text(&file.mime));
+    headers.insert(header::CONTENT_TYPE, text(served_as(&file.mime)));
     headers.insert(header::CONTENT_DISPOSITION, text(&disposition(&file.name, in_place)));
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));

@@ -10,6 +10,10 @@ use crate::limits::FILE_HEAD;
 /// Pictures that a browser may show in place: none of them can hold a script.
 const SHOWN: [&str; 4] = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 
+/// Recordings that a browser may play in place.
+const PLAYABLE: [&str; 7] =
+    ["audio/ogg", "audio/mpeg", "audio/mp4", "audio/aac", "audio/x-wav", "audio/x-flac", "audio/webm"];
+
 const UNKNOWN: &str = "application/octet-stream";
 const DOC: &str = "application/msword";
 const XLS: &str = "application/vnd.ms-excel";
@@ -72,6 +76,22 @@ impl Detector {
 #[must_use]
 pub fn is_shown(mime: &str) -> bool {
     SHOWN.contains(&mime)
+}
+
+/// The `Content-Type` of a stored file. Browsers know Ogg Opus and M4A only by the names of their containers.
+#[must_use]
+pub fn served_as(mime: &str) -> &str {
+    match mime {
+        "audio/opus" => "audio/ogg",
+        "audio/m4a" => "audio/mp4",
+        other => other,
+    }
+}
+
+/// Whether it is a recording that a browser may play in place.
+#[must_use]
+pub fn is_playable(mime: &str) -> bool {
+    PLAYABLE.contains(&served_as(mime))
 }
 
 fn extension(name: &str) -> String {
