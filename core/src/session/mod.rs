@@ -50,5 +50,6 @@ pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,
 };
+pub use state::messaging::attachments::PendingAttachment;
 pub use state::{Head, Phase, RecordState, Session};
 pub use view::{Level, Reader};

@@ -383,6 +383,7 @@ impl<'a> DecisionBuilder<'a> {
     /// Adds the consequences, and returns the decision.
     fn finish(mut self) -> Decision {
         self.add_webhooks_if_created();
+        self.fail_excess_attachments();
         self.settle();
         let Self { drafts, receipt, template_failures, .. } = self;
         Decision { drafts, receipt, template_failures, ..Decision::default() }

@@ -31,6 +31,8 @@ pub enum Effect {
     Alert { agent: AgentId, alert: Alert },
     /// A request to an external system.
     Outbound(OutboundId),
+    /// Download the file of this `AttachmentPending` event.
+    Download(Seq),
     /// Archive the session as a record.
     Archive,
 }
@@ -62,7 +64,7 @@ impl Session {
             },
         });
         let routing = commands.chain(self.seek()).chain(self.consult_effects()).chain(self.alert());
-        routing.chain(self.outbound_effect()).collect()
+        routing.chain(self.outbound_effect()).chain(self.download_effects()).collect()
     }
 
     fn alert(&self) -> Option<PendingEffect> {

@@ -5,14 +5,20 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
-use crate::session::event::DeliveryReason;
+use crate::session::event::{Actor, DeliveryReason, MediaRef};
 use crate::session::input::BotAct;
 use crate::session::outbound::OutboundRequest;
 use crate::store::rows::Pending;
-use crate::types::SessionId;
+use crate::types::{Seq, SessionId};
 
 /// Sends requests to external systems.
 pub trait OutboundPort: Send + Sync + 'static {
+    /// Downloads an attachment, with retries, and sends the session `Act::AttachmentStored` or
+    /// `Act::AttachmentFailed`. A port without channels leaves it pending.
+    fn download(&self, _download: Download) -> Pending<()> {
+        Box::pin(std::future::pending())
+    }
+
     /// Sends a request and returns its outcome.
     fn ask(&self, request: Request) -> Pending<Answer>;
 
@@ -62,4 +68,16 @@ pub enum Answer {
     Refused,
     /// No success before the deadline; the outcome is unknown.
     Timeout,
+}
+
+/// A file that is still at the provider of a channel.
+#[derive(Clone, Debug)]
+pub struct Download {
+    pub session: SessionId,
+    /// The configured channel.
+    pub channel: String,
+    /// Its `AttachmentPending` event.
+    pub attachment: Seq,
+    pub sender: Actor,
+    pub media: MediaRef,
 }

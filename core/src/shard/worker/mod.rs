@@ -120,6 +120,8 @@ enum Completion {
     WakeupPage(Result<dormant::WakeupPage, ReadError>),
     Dormancy(Key, dormant::DormancyStep),
     Archived(JournalId),
+    /// The download of an attachment ended.
+    Downloaded(Key, Seq),
     /// An outbound request ended, with or without a response.
     Outbound(Key, OutboundId, Answer),
     /// An attempt for a delivery target ended.
@@ -390,6 +392,7 @@ impl Worker {
             Completion::Relisted(relisting, result) => self.on_relisted(relisting, result),
             Completion::WakeupPage(result) => self.on_wakeups(journals, result),
             Completion::Dormancy(key, step) => self.on_dormancy_step(journals, key, step),
+            Completion::Downloaded(key, attachment) => Self::on_downloaded(journals, &key, attachment),
             Completion::Archived(id) => self.on_archived(journals, &id),
             Completion::Outbound(key, outbound, answer) => {
                 self.on_outbound_response(journals, key, outbound, answer)

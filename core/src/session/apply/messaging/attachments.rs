@@ -1,8 +1,33 @@
 //! Applies events to the state of files that are still at the provider.
 
 use crate::session::Session;
-use crate::session::event::Event;
+use crate::session::event::{Event, EventKind, Notice};
+use crate::session::state::messaging::attachments::PendingAttachment;
 
 impl Session {
-    pub(super) fn apply_attachments(&mut self, _event: &Event) {}
+    pub(super) fn apply_attachments(&mut self, event: &Event) {
+        let state = &mut self.messaging.attachments;
+        let settled = match &event.what {
+            EventKind::AttachmentPending(attachment) => {
+                state.pending.push(PendingAttachment {
+                    seq: event.seq,
+                    media: attachment.media.clone(),
+                    by: event.by.clone(),
+                    sent_at: attachment.meta.sent_at,
+                    reply_to: attachment.meta.reply_to,
+                    external: attachment.meta.external,
+                });
+                return;
+            }
+            EventKind::AttachmentFailed(failed) => {
+                let mut pending = state.pending.iter();
+                state.has_failed |= pending.any(|pending| pending.seq == failed.attachment && !pending.external);
+                Some(failed.attachment)
+            }
+            EventKind::Notice(Notice::File { meta: Some(meta), .. }) => meta.attachment,
+            _ => return,
+        };
+        state.pending.retain(|pending| Some(pending.seq) != settled);
+        state.has_failed &= !state.pending.is_empty();
+    }
 }

@@ -1,23 +1,100 @@
-//! Settles pending attachments.
+//! Settles pending attachments: each ends with a file notice or with `AttachmentFailed`.
 
-use crate::session::Refusal;
+use crate::center::{FileRefusal, ServiceText};
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{AttachmentFailed, AttachmentStored};
+use crate::session::event::{
+    Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, EventKind, MessageMeta, Notice,
+};
+use crate::session::sanitize::validate;
+use crate::session::state::messaging::attachments::PendingAttachment;
+use crate::session::{Phase, Refusal};
+use crate::types::{Audience, Seq};
+
+/// Pending attachments of one conversation. Further ones fail at once.
+const PENDING_MAX: usize = 32;
 
 impl DecisionBuilder<'_> {
+    /// A result for an attachment that is no longer pending changes nothing: two owners may both download it.
     pub(in crate::session::decide) fn attachment_stored(
         &mut self,
-        _caller: &Caller<'_>,
-        _stored: &AttachmentStored,
+        caller: &Caller<'_>,
+        stored: &AttachmentStored,
     ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+        require_system(caller)?;
+        let Some(pending) = self.state.pending_attachment(stored.attachment).cloned() else { return Ok(()) };
+        let meta = MessageMeta {
+            attachment: Some(pending.seq),
+            sent_at: pending.sent_at,
+            reply_to: pending.reply_to,
+            external: pending.external,
+            ..MessageMeta::default()
+        };
+        let AttachmentStored { file, name, bytes, mime, .. } = stored.clone();
+        let notice = Notice::File { file, name, bytes, mime, meta: Some(Box::new(meta)) };
+        validate::notice(&notice)?;
+        match self.admit_attachment(&pending, stored) {
+            Ok(()) => self.push(pending.by, Audience::All, EventKind::Notice(notice)),
+            Err(refusal) => self.fail_attachment(pending.seq, refusal.into()),
+        }
+        Ok(())
     }
 
     pub(in crate::session::decide) fn attachment_failed(
         &mut self,
-        _caller: &Caller<'_>,
-        _failed: &AttachmentFailed,
+        caller: &Caller<'_>,
+        failed: &AttachmentFailed,
     ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+        require_system(caller)?;
+        self.fail_attachment(failed.attachment, failed.why);
+        Ok(())
+    }
+
+    /// Bounds the state while downloads are slower than the customer.
+    pub(in crate::session::decide) fn fail_excess_attachments(&mut self) {
+        while let Some(seq) = self.state.messaging.attachments.pending.get(PENDING_MAX).map(|it| it.seq) {
+            self.fail_attachment(seq, AttachmentFailure::NotAllowed);
+        }
+    }
+
+    /// Gives up the downloads, so that the conversation can stop.
+    pub(in crate::session::decide) fn fail_pending_attachments(&mut self) {
+        while let Some(seq) = self.state.messaging.attachments.pending.first().map(|it| it.seq) {
+            self.fail_attachment(seq, AttachmentFailure::Unavailable);
+        }
+    }
+
+    /// The download was checked too, but other files may have arrived since.
+    fn admit_attachment(&self, pending: &PendingAttachment, stored: &AttachmentStored) -> Result<(), FileRefusal> {
+        let rules = self.rules.service.files.clone().unwrap_or_default();
+        rules.admit_type(&stored.mime)?;
+        if pending.external {
+            return rules.admit_size(stored.bytes);
+        }
+        let is_served = self.state.served_but(None) || self.state.park.current.is_some();
+        rules.admit(self.state.files_sent(), is_served, stored.bytes)
+    }
+
+    fn fail_attachment(&mut self, attachment: Seq, why: AttachmentFailure) {
+        let Some(pending) = self.state.pending_attachment(attachment) else { return };
+        let should_notify =
+            !pending.external && !self.state.messaging.attachments.has_failed && self.state.phase == Phase::Online;
+        self.system(Audience::All, EventKind::AttachmentFailed(AttachmentFailed { attachment, why }));
+        if should_notify {
+            self.say_service_text(ServiceText::FileRejected);
+        }
+    }
+}
+
+fn require_system(caller: &Caller<'_>) -> Result<(), Refusal> {
+    if caller.by == Actor::System { Ok(()) } else { Err(Refusal::NotAllowed) }
+}
+
+impl From<FileRefusal> for AttachmentFailure {
+    fn from(refusal: FileRefusal) -> Self {
+        match refusal {
+            FileRefusal::TooLarge { .. } | FileRefusal::Together { .. } => Self::TooLarge,
+            FileRefusal::Type => Self::Type,
+            FileRefusal::Off | FileRefusal::TooMany { .. } | FileRefusal::NoAgent => Self::NotAllowed,
+        }
     }
 }

@@ -258,6 +258,7 @@ impl DecisionBuilder<'_> {
 
     /// `post_max` has passed: fails one delivery that `Stopped` waits for, or stops if there is none.
     pub(in crate::session::decide) fn stop_at_post_max(&mut self) {
+        self.fail_pending_attachments();
         let awaited =
             self.state.pending_deliveries().find(|(state, _)| state.target.kind != TargetKind::Webhook);
         let record = awaited.map(|(state, _)| {

@@ -1,9 +1,59 @@
 //! The state of files that are still at the provider.
 
 use crate::codec::Row;
+use crate::session::event::{Actor, MediaRef};
+use crate::session::{Effect, PendingEffect, Session};
+use crate::types::{Seq, Time};
+
+/// Files of one conversation that are downloaded at once.
+const CONCURRENT_DOWNLOADS: usize = 2;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct AttachmentState {
+    /// Oldest first.
     #[store(1)]
-    pub(crate) unused: bool,
+    pub(crate) pending: Vec<PendingAttachment>,
+    /// Whether a customer's file has failed since nothing was pending, so that an album gets one notice.
+    #[store(2)]
+    pub(crate) has_failed: bool,
+}
+
+/// A file that is neither stored nor failed.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct PendingAttachment {
+    /// Its `AttachmentPending` event.
+    #[store(1)]
+    pub seq: Seq,
+    /// Where it is.
+    #[store(5)]
+    pub media: MediaRef,
+    /// Who sent it.
+    #[store(20)]
+    pub by: Actor,
+    /// The provider's time.
+    #[store(6)]
+    pub(crate) sent_at: Option<Time>,
+    /// The message that it quotes.
+    #[store(7)]
+    pub(crate) reply_to: Option<Seq>,
+    /// Whether the business sent it through another application.
+    #[store(8)]
+    pub(crate) external: bool,
+}
+
+impl Session {
+    /// The pending attachment of an event.
+    #[must_use]
+    pub fn pending_attachment(&self, seq: Seq) -> Option<&PendingAttachment> {
+        self.messaging.attachments.pending.iter().find(|pending| pending.seq == seq)
+    }
+
+    pub(crate) fn has_pending_attachments(&self) -> bool {
+        !self.messaging.attachments.pending.is_empty()
+    }
+
+    pub(crate) fn download_effects(&self) -> impl Iterator<Item = PendingEffect> {
+        let oldest = self.messaging.attachments.pending.iter().take(CONCURRENT_DOWNLOADS);
+        oldest.map(|pending| PendingEffect { after: pending.seq, what: Effect::Download(pending.seq) })
+    }
 }

@@ -1,1 +1,124 @@
 //! Tests of files that are still at the provider.
+
+use crate::center::Files;
+use crate::session::event::{
+    Actor, AttachmentFailed, AttachmentFailure, AttachmentPending, AttachmentStored, Event, EventKind, MediaRef,
+    MessageMeta, Notice,
+};
+use crate::session::input::Act;
+use crate::session::tests::{Play, Start};
+use crate::session::{Effect, Phase};
+use crate::store::codec;
+use crate::types::file::FileId;
+use crate::types::{Audience, Seq};
+
+/// A served conversation whose customer has sent this many files, and their events.
+fn with_pending(count: usize) -> (Play, Vec<Seq>) {
+    let mut play = Play::at(Start::Served);
+    play.center.level = 3;
+    let seqs = (0..count).map(|_| add_pending(&mut play)).collect();
+    (play, seqs)
+}
+
+fn add_pending(play: &mut Play) -> Seq {
+    let media = MediaRef { location: "media-1".into(), ..MediaRef::default() };
+    let what = EventKind::AttachmentPending(Box::new(AttachmentPending { media, meta: MessageMeta::default() }));
+    let (seq, by) = (play.session.seq().next(), play.by("customer"));
+    let event = Event { seq, at: play.now, by, audience: Audience::All, id: None, masked: 0, what };
+    play.session.apply(&event);
+    play.events.push(event);
+    seq
+}
+
+fn stored(attachment: Seq, mime: &str) -> Act {
+    let file = FileId { key: attachment.0.into(), sha256: [1; 32], scanned: true }.to_string();
+    let (name, mime) = ("photo.jpg".to_owned(), mime.to_owned());
+    Act::AttachmentStored(Box::new(AttachmentStored { attachment, file, name, bytes: 10, mime }))
+}
+
+fn downloads(play: &Play) -> Vec<Seq> {
+    let effects = play.session.effects().into_iter();
+    effects.filter_map(|effect| if let Effect::Download(seq) = effect.what { Some(seq) } else { None }).collect()
+}
+
+fn failures(play: &Play) -> Vec<(Seq, AttachmentFailure)> {
+    let failure = |event: &Event| match &event.what {
+        EventKind::AttachmentFailed(failed) => Some((failed.attachment, failed.why)),
+        _ => None,
+    };
+    play.events.iter().filter_map(failure).collect()
+}
+
+fn rejection_notices(play: &Play) -> usize {
+    let is_notice = |event: &&Event| {
+        matches!(&event.what, EventKind::Message { text, .. } if text.contains("could not accept your file"))
+    };
+    play.events.iter().filter(is_notice).count()
+}
+
+#[test]
+fn two_files_are_downloaded_at_once_and_the_next_owner_resumes() {
+    let (mut play, seqs) = with_pending(3);
+    assert_eq!(downloads(&play), seqs[..2]);
+    play.ask(Actor::System, stored(seqs[1], "image/jpeg"));
+    let notice = play.events.last().unwrap();
+    let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &notice.what else { panic!("no file notice") };
+    assert_eq!((&notice.by, meta.attachment), (&play.by("customer"), Some(seqs[1])));
+    play.take_over();
+    assert_eq!(downloads(&play), [seqs[0], seqs[2]]);
+    let mut checkpoint = Vec::new();
+    codec::encode_session(&play.session, &mut checkpoint);
+    assert_eq!(codec::decode_session(&checkpoint).unwrap(), play.session);
+}
+
+#[test]
+fn only_the_first_result_of_the_system_counts() {
+    let (mut play, seqs) = with_pending(1);
+    play.ask(play.by("crm"), stored(seqs[0], "image/jpeg"));
+    play.ask(play.by("customer"), stored(seqs[0], "image/jpeg"));
+    assert_eq!(downloads(&play), seqs);
+    play.ask(Actor::System, stored(seqs[0], "image/jpeg"));
+    let last = play.session.seq();
+    play.ask(Actor::System, stored(seqs[0], "image/png"));
+    let failed = AttachmentFailed { attachment: seqs[0], why: AttachmentFailure::Unavailable };
+    play.ask(Actor::System, Act::AttachmentFailed(failed));
+    assert_eq!((play.session.seq(), play.session.files_sent().count), (last, 1));
+}
+
+#[test]
+fn the_file_rules_apply_and_an_album_gets_one_notice() {
+    let (mut play, seqs) = with_pending(3);
+    play.service.files = Some(Files { count: 1, ..Files::default() });
+    for (seq, mime) in seqs.iter().zip(["text/html", "image/png", "image/png"]) {
+        play.ask(Actor::System, stored(*seq, mime));
+    }
+    assert_eq!(failures(&play), [(seqs[0], AttachmentFailure::Type), (seqs[2], AttachmentFailure::NotAllowed)]);
+    assert_eq!(rejection_notices(&play), 1);
+    let later = add_pending(&mut play);
+    play.ask(Actor::System, stored(later, "image/png"));
+    assert_eq!(rejection_notices(&play), 2);
+}
+
+#[test]
+fn pending_attachments_are_bounded() {
+    let (mut play, seqs) = with_pending(35);
+    play.ask(Actor::System, stored(seqs[0], "image/png"));
+    assert_eq!(failures(&play), [seqs[33], seqs[34]].map(|seq| (seq, AttachmentFailure::NotAllowed)));
+}
+
+#[test]
+fn a_closed_conversation_stops_once_its_files_are_settled_or_at_post_max() {
+    for is_downloaded in [true, false] {
+        let (mut play, seqs) = with_pending(1);
+        play.ask(play.by("eve"), Act::Conclude { disposition: None, note: None });
+        play.script("+1s journals answer");
+        assert_eq!(play.session.phase(), Phase::Offline);
+        if is_downloaded {
+            play.ask(Actor::System, stored(seqs[0], "image/png"));
+            assert_eq!(play.session.files_sent().count, 1);
+        }
+        play.script("+999999s clock");
+        assert_eq!(play.session.phase(), Phase::Stopped);
+        assert_eq!((failures(&play).len(), rejection_notices(&play)), (usize::from(!is_downloaded), 0));
+    }
+}

@@ -2,6 +2,7 @@
 //! they are answered. Effects are always derived from the state, so a takeover loses none.
 
 mod agents;
+mod attachments;
 pub(super) mod delivery;
 mod identify;
 mod outbound;
@@ -72,6 +73,7 @@ impl Worker {
                     has_outbound = true;
                     self.send_outbound(journal, outbound);
                 }
+                Effect::Download(attachment) => self.download(journal, attachment),
                 Effect::Archive => self.archive(journal),
             }
         }

@@ -247,6 +247,8 @@ pub struct OpenJournal {
     /// Whether the matchmaker may have it listed as waiting or available.
     pub announced: bool,
     pub registrations: Registrations,
+    /// The attachments that are being downloaded.
+    pub downloads: Vec<Seq>,
     /// Whether a request to the contact directory is in flight.
     pub is_identifying: bool,
     /// The outbound request in flight.
@@ -298,6 +300,7 @@ impl OpenJournal {
             sent: BTreeMap::new(),
             announced: false,
             registrations: Registrations::default(),
+            downloads: Vec::new(),
             is_identifying: false,
             outbound: None,
             deferred: None,

@@ -1,0 +1,44 @@
+//! Starts the download of a pending attachment once its event is published. The port reports the result to the
+//! session as an act, so a new owner only has to start again what is still pending.
+
+use std::time::Duration;
+
+use crate::limits;
+use crate::shard::api::outbound::Download;
+use crate::shard::worker::journal::{Journals, OpenJournal};
+use crate::shard::worker::{Completion, Key, Worker};
+use crate::types::Seq;
+
+impl Worker {
+    /// Starts the download unless it is running.
+    pub(super) fn download(&mut self, journal: &mut OpenJournal, attachment: Seq) {
+        let Some(session) = journal.session().filter(|_| !journal.downloads.contains(&attachment)) else {
+            return;
+        };
+        let Some((channel, pending)) = session.channel().zip(session.pending_attachment(attachment)) else {
+            return;
+        };
+        let finished = self.shared.outside.download(Download {
+            session: session.id(),
+            channel: channel.name.clone(),
+            attachment,
+            sender: pending.by.clone(),
+            media: pending.media.clone(),
+        });
+        journal.downloads.push(attachment);
+        let (key, runtime) = (journal.key(), self.shared.runtime.clone());
+        self.wait(async move {
+            finished.await;
+            // If the result was not recorded, the next download must not follow at once.
+            runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
+            Completion::Downloaded(key, attachment)
+        });
+    }
+
+    /// Lets the next resend of effects start the download again, if it is still pending.
+    pub(crate) fn on_downloaded(journals: &mut Journals, key: &Key, attachment: Seq) {
+        if let Some(journal) = journals.get_open(key) {
+            journal.downloads.retain(|running| *running != attachment);
+        }
+    }
+}
