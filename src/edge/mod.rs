@@ -6,6 +6,7 @@
 //! | [`api`] | the public routes, and what staff routes share with them |
 //! | [`mod@staff`] | the staff routes |
 //! | [`acts`] | the routes and socket operations that change a session |
+//! | [`channels`] | the webhooks of messaging providers, and the status of channels |
 //! | [`gms`] | the chat API of Genesys Mobile Services, for existing clients |
 //! | [`live`] | WebSocket connections and followers |
 //! | [`transcript`] | transcripts as JSON and XML, records as CSV |
@@ -18,7 +19,7 @@
 pub mod acts;
 pub mod api;
 pub mod auth;
-mod drain;
+pub mod channels;
 pub mod files;
 mod gms;
 pub mod http;
@@ -50,14 +51,15 @@ pub fn public(shared: Arc<ApiState>) -> Router {
         }
         None => routes,
     };
-    let routes = routes.merge(pages::public()).fallback(gms::serve);
+    let routes = routes.merge(channels::webhook_routes()).merge(pages::public()).fallback(gms::serve);
     let cross_origin = middleware::from_fn_with_state(Arc::clone(&shared), gms::cross_origin);
     around(routes, Surface::Public, shared).layer(cross_origin)
 }
 
-/// The routes that a node serves to edges: only the public file routes, which require a customer token.
+/// The routes that a node serves to edges: the public file routes, which require a customer token, and the
+/// providers' webhooks, which require their signatures.
 pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
-    let routes = Router::from(api::files::routes());
+    let routes = Router::from(api::files::routes()).merge(channels::webhook_routes());
     around(routes.fallback(gms::serve_files), Surface::Public, shared)
 }
 

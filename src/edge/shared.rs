@@ -11,16 +11,17 @@ use super::auth::creations::{Bounds, Creations};
 use super::auth::oidc::Providers;
 use super::auth::password::Passwords;
 use super::auth::token::{Claim, Signer};
-use super::drain::StaggeredClose;
 use super::files::relay::FileRelay;
 use super::gms::Clients;
 use super::http::address::Proxies;
+use super::live::drain::StaggeredClose;
 use super::responses::Latest;
 use crate::files::Files;
 use crate::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
     QUIET_LONGEST,
 };
+use crate::outbound::channels::Channels;
 use crate::runtime::{Runtime, watch};
 use crate::shard::api::SessionRouter;
 use crate::types::{MessageId, PartyId, SessionId, Time};
@@ -72,6 +73,8 @@ pub struct ApiState {
     pub files: Option<Files>,
     /// On an edge, the way to nodes that have one.
     pub file_relay: OnceLock<Box<dyn FileRelay>>,
+    /// On a node, its messaging channels.
+    pub channels: OnceLock<Arc<Channels>>,
     audit: Audit,
 }
 
@@ -105,6 +108,7 @@ impl ApiState {
             streams: Streams::default(),
             files,
             file_relay: OnceLock::new(),
+            channels: OnceLock::new(),
             audit,
         })
     }

@@ -4,6 +4,7 @@
 //! allowed Web Push services.
 
 pub mod bots;
+pub mod channels;
 mod circuit_breaker;
 mod delivery;
 mod email;
@@ -30,7 +31,7 @@ use crate::metrics;
 use crate::runtime::Runtime;
 use crate::session::outbound::OutboundRequest;
 use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
-use crate::shard::api::outbound::{Answer, OutboundPort, Request};
+use crate::shard::api::outbound::{Answer, Download, OutboundPort, Request};
 use crate::store::rows::Pending;
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
@@ -46,6 +47,7 @@ pub struct Outbound(Arc<Shared>);
 struct Shared {
     runtime: Arc<dyn Runtime>,
     client: LazyClient,
+    channels: channels::ChannelsSlot,
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
     deliveries: delivery::Destinations,
     aws_credentials: bots::lex::EnvironmentCredentials,
@@ -75,6 +77,7 @@ impl Outbound {
         Self(Arc::new(Shared {
             runtime,
             client: LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT)),
+            channels: channels::ChannelsSlot::default(),
             destinations: Mutex::default(),
             deliveries: delivery::Destinations::default(),
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
@@ -83,9 +86,18 @@ impl Outbound {
             seal,
         }))
     }
+
+    /// Lets deliveries and downloads use the node's channels.
+    pub fn connect(&self, channels: &Arc<channels::Channels>) {
+        self.0.channels.fill(channels);
+    }
 }
 
 impl OutboundPort for Outbound {
+    fn download(&self, download: Download) -> Pending<()> {
+        channels::spawn_download(self.0.clone(), download)
+    }
+
     fn ask(&self, request: Request) -> Pending<Answer> {
         let shared = self.0.clone();
         Box::pin(async move { shared.send(&request).await })

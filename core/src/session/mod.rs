@@ -44,12 +44,12 @@ pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};
 pub use state::center::park::{ParkStage, Parking};
+pub use state::messaging::attachments::PendingAttachment;
 pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};
 pub use state::messaging::notify::PUSH_WHILE_PRESENT;
 pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,
 };
-pub use state::messaging::attachments::PendingAttachment;
 pub use state::{Head, Phase, RecordState, Session};
 pub use view::{Level, Reader};

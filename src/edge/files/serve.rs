@@ -135,7 +135,7 @@ pub async fn link(
 }
 
 /// A name that fits a link: what is cut out is its middle, so that the ending stays.
-fn short(name: &str) -> String {
+pub(super) fn short(name: &str) -> String {
     const MOST: usize = 400;
     if name.len() <= MOST {
         return name.to_owned();

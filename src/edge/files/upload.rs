@@ -47,11 +47,11 @@ pub struct NewFile {
 }
 
 /// What is known of a file when its last byte is here.
-struct Received {
-    bytes: u64,
-    mime: &'static str,
-    sha256: [u8; 32],
-    scanned: bool,
+pub(super) struct Received {
+    pub(super) bytes: u64,
+    pub(super) mime: &'static str,
+    pub(super) sha256: [u8; 32],
+    pub(super) scanned: bool,
 }
 
 /// Takes a file and shares it. What is begun goes on when the sender is gone.
@@ -100,7 +100,7 @@ pub async fn upload_at_least(
     result.await.unwrap_or_else(|_| Err(Code::Unknown.into()))
 }
 
-fn count(problem: &Problem) {
+pub(super) fn count(problem: &Problem) {
     metrics::files().refused.with_label_values(&[problem.code.spec().code]).inc();
 }
 
@@ -155,7 +155,7 @@ async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool,
 }
 
 impl Ground {
-    fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRefusal> {
+    pub(super) fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRefusal> {
         self.rules.admit_size(bytes)?;
         if matches!(file.who.by, Actor::Party(_)) && !self.repeats {
             self.rules.admit(self.sent, self.served, bytes)?;
@@ -220,7 +220,7 @@ async fn tell(
 }
 
 /// Takes the bytes, and says what they are.
-async fn receive(
+pub(super) async fn receive(
     shared: &Arc<ApiState>,
     (files, upload): (&Files, &mut Upload),
     (file, ground): (&NewFile, &Ground),
@@ -351,7 +351,11 @@ impl Scanned {
 }
 
 /// Tells the conversation. A whole upload hangs on it: what a message leaves to its client, to ask again, is done here for a while.
-async fn say(shared: &Arc<ApiState>, file: &NewFile, ask: ActRequest) -> Result<Receipt, RequestError> {
+pub(super) async fn say(
+    shared: &Arc<ApiState>,
+    file: &NewFile,
+    ask: ActRequest,
+) -> Result<Receipt, RequestError> {
     let mut tries = 0;
     loop {
         let said = shared.router.ask(file.who.clone(), file.session, ask.clone()).await;

@@ -4,6 +4,7 @@
 pub mod agent_side;
 pub mod connection;
 pub mod deliver;
+pub mod drain;
 pub mod follow;
 pub mod follows;
 pub mod frames;

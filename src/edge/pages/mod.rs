@@ -22,7 +22,7 @@ const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 's
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
 /// Followed by the origins that may frame the page.
 const STAFF_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
-                            img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors";
+                            img-src 'self' data:; media-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors";
 
 /// The pages of the public listener.
 pub fn public() -> Router<Arc<ApiState>> {

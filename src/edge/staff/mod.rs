@@ -29,6 +29,7 @@ pub fn routes() -> Routes {
     sign_in::routes()
         .merge(agents::routes())
         .merge(board::routes())
+        .merge(super::channels::status::routes())
         .merge(sessions::routes())
         .merge(contacts::routes())
         .merge(records::routes())

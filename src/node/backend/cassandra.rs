@@ -98,10 +98,11 @@ pub(super) async fn start(
     watch::note(store.as_ref(), &facts).await;
     let watching = watch::keep(Arc::downgrade(&store), runtime.clone(), facts.config, starting.told);
     runtime.spawn(Box::pin(watching));
-    let cluster::Member { router, admin, stop, relay, isolated } = member;
+    let cluster::Member { router, outside, admin, stop, relay, isolated } = member;
     let close = Box::new(move || close(store));
     Ok(Running {
         router,
+        outside,
         rows,
         cluster: Some(admin),
         isolated: Some(isolated),

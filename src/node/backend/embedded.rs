@@ -24,12 +24,14 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
     let rows = FaultyStore::around(store.clone(), runtime.clone());
     let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
-    let shards = shard::start_reaching(runtime.clone(), rows.clone(), pace, outside, settings.local());
+    let shards =
+        shard::start_reaching(runtime.clone(), rows.clone(), pace, outside.clone(), settings.local());
     let shards = shards.await.context("cannot start the shards")?;
     let (runtime, router) = (runtime.clone(), shards.router.clone());
     let stop = Box::new(move |deadline| -> Pending<()> { Box::pin(shards.stop(deadline)) });
     Ok(Running {
         router,
+        outside,
         rows,
         cluster: None,
         isolated: None,

@@ -26,6 +26,7 @@ use crate::edge::http::address::Proxies;
 use crate::edge::{self, AuditLine, auth};
 use crate::files::sweep::Sweeper;
 use crate::limits;
+use crate::outbound::Outbound;
 use crate::runtime::Runtime;
 use crate::shard::api::{ApplyError, RequestError, StaffRouter, Wait};
 use crate::shard::membership::Isolated;
@@ -50,6 +51,7 @@ pub fn build(role: Role, initial: Option<String>) -> Box<dyn Build> {
 /// Shards that run on an open store, how they end, and how that store is closed.
 struct Running {
     router: Arc<dyn StaffRouter>,
+    outside: Arc<Outbound>,
     /// The store, for what is no conversation.
     rows: Arc<dyn Rows>,
     cluster: Option<Arc<dyn ClusterAdmin>>,
@@ -86,13 +88,15 @@ impl Build for Inside {
 fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<Built> {
     let deadline = settings.stop.deadline.duration();
     let strangers = strangers(settings);
-    let Running { router, rows, cluster, isolated, relay, stop, close } = running;
-    let files = files::open(settings, &runtime, rows)?;
+    let Running { router, outside, rows, cluster, isolated, relay, stop, close } = running;
+    let files = files::open(settings, &runtime, rows.clone())?;
     let signer = auth::token::Signer::new(&router.secret());
     if let Some(files) = &files {
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
+    let channels = edge::channels::start(&shared, router.clone(), rows);
+    outside.connect(&channels);
     if let Some(isolated) = isolated.clone() {
         shared.watch_isolation(isolated);
     }
@@ -106,6 +110,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
             ops: ops::Inside {
                 router,
                 files: shared.files.clone(),
+                channels: Some(channels),
                 admit: Arc::new(Admins { shared: shared.clone() }),
                 cluster,
                 drills: settings.node.drills,

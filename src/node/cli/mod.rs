@@ -1,6 +1,7 @@
 //! The command line: what can be asked of `holdfast`, with help that teaches. Parses and hands over; never holds logic.
 
 mod center;
+mod channel;
 mod cluster;
 pub mod demo;
 mod doctor;
@@ -73,6 +74,9 @@ pub enum Command {
     /// Manage the library of standard (canned) responses for agents.
     #[command(subcommand)]
     Responses(responses::Command),
+    /// Set up and test messaging channels such as WhatsApp.
+    #[command(subcommand)]
+    Channel(channel::Command),
     /// Test flows before you apply them.
     #[command(subcommand)]
     Flow(flow::Flow),
@@ -290,6 +294,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Option<String>) -> Box<dyn
         Command::Diff(options) => center::diff(&options),
         Command::Export(options) => center::export(&options),
         Command::Responses(command) => responses::run(&command),
+        Command::Channel(command) => channel::run(&command),
         Command::Flow(command) => flow::run(command),
         Command::Routing(command) => routing::run(&command),
         Command::Mask(command) => mask::run(&command),

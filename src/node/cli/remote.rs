@@ -2,8 +2,8 @@
 
 use anyhow::{Context as _, bail};
 use secrecy::{ExposeSecret as _, SecretString};
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 
 use super::Remote;
 
@@ -72,6 +72,11 @@ impl Node {
     pub async fn get<T: DeserializeOwned>(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<T> {
         let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
         Ok(self.send(self.client.get(format!("{}{path}?{query}", self.url))).await?.json().await?)
+    }
+
+    /// Posts JSON, and reads the JSON of the response.
+    pub async fn post<T: DeserializeOwned>(&self, path: &str, body: &impl Serialize) -> anyhow::Result<T> {
+        Ok(self.send(self.client.post(format!("{}{path}", self.url)).json(body)).await?.json().await?)
     }
 
     /// Applies a text that was made from `base`; answers the new version.

@@ -4,6 +4,7 @@
 mod admin;
 mod body;
 mod center;
+pub mod channels;
 pub mod cluster;
 pub mod drill;
 mod probes;
@@ -31,6 +32,7 @@ use crate::edge::openapi::describe;
 use crate::files::Files;
 use crate::limits;
 use crate::metrics;
+use crate::outbound::channels::Channels;
 use crate::runtime::Runtime;
 use crate::shard::api::StaffRouter;
 
@@ -61,6 +63,8 @@ pub struct Inside {
     pub router: Arc<dyn StaffRouter>,
     /// The file store, if there is one.
     pub files: Option<Files>,
+    /// The messaging channels.
+    pub channels: Option<Arc<Channels>>,
     /// Verifies admins.
     pub admit: Arc<dyn Admit>,
     /// The cluster that this node is a member of, if it is.
@@ -139,7 +143,12 @@ impl Ops {
 }
 
 fn admin_routes() -> Router<Ops> {
-    configuration_api().0.merge(drill::routes()).merge(cluster::routes()).merge(replay::routes())
+    configuration_api()
+        .0
+        .merge(drill::routes())
+        .merge(cluster::routes())
+        .merge(replay::routes())
+        .merge(channels::routes())
 }
 
 fn configuration_api() -> (Router<Ops>, OpenApi) {

@@ -59,7 +59,10 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
     };
     let outcome = match &attempt.payload {
         Payload::Webhook(event) => webhook::post(shared, attempt, event).await,
-        Payload::Channel(_) => Outcome::failed(DeliveryReason::Unsupported),
+        Payload::Channel(message) => match shared.channels.get().await {
+            Some(channels) => channels.deliver(attempt, message).await,
+            None => Outcome::Deferred { cause: Deferral::Busy, wait: WAIT_MAX },
+        },
         Payload::Push(notification) => super::push::send(shared, attempt, notification).await,
         Payload::Email(notification) => super::email::resume::send(shared, attempt, notification).await,
     };
@@ -82,5 +85,7 @@ pub(super) async fn typing(shared: &Shared, indicator: TypingIndicator) {
     if destination.open_circuit(now).is_some() || !destination.bucket.take_spare(now, interval) {
         return;
     }
-    drop(indicator);
+    if let Some(channels) = shared.channels.get().await {
+        channels.typing(&indicator).await;
+    }
 }

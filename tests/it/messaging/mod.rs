@@ -1,9 +1,13 @@
 //! Messaging channels, event webhooks and push, against the provider simulator and local receivers.
 
+mod attachments;
 mod channels;
+mod gateway;
 mod inbound;
 mod moderation;
 mod push;
 mod resume;
 mod sending;
+mod setup;
+mod sharing;
 mod support;

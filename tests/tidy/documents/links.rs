@@ -70,8 +70,11 @@ fn broken_references(tree: &Tree) -> Vec<String> {
 
 fn unlisted_pages(tree: &Tree) -> Vec<String> {
     const INDEX: &str = "docs/README.md";
-    let index = tree.ending(".md").filter(|file| file.path == INDEX);
-    let listed: Vec<String> = index.flat_map(targets).filter_map(|target| resolve(INDEX, target)).collect();
+    let mut listed: Vec<String> = Vec::new();
+    for index in [INDEX, "docs/channels/README.md"] {
+        let links = tree.ending(".md").filter(|file| file.path == index).flat_map(targets);
+        listed.extend(links.filter_map(|target| resolve(index, target)));
+    }
     let pages = tree.ending(".md").filter(|file| file.path.starts_with("docs/") && file.path != INDEX);
     let unlisted = pages.filter(|page| !listed.contains(&page.path));
     unlisted.map(|page| format!("{}: not listed in {INDEX}", page.path)).collect()

@@ -70,6 +70,7 @@ pub(super) struct Ground<'a> {
 /// A running member.
 pub(super) struct Member {
     pub router: Arc<dyn StaffRouter>,
+    pub outside: Arc<Outbound>,
     /// For operators.
     pub admin: Arc<dyn ops::ClusterAdmin>,
     pub stop: Stop,
@@ -147,7 +148,8 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         runtime: ground.runtime.clone(),
     });
     let outside = Arc::new(Outbound::new(ground.runtime.clone(), crate::edge::auth::links::seal));
-    let ports = Ports { ownership_log, peers, takeover_log, outside, local: settings.local() };
+    let ports =
+        Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
     let many = start_many((ground.runtime.clone(), ground.rows), ports, member).await?;
     wires.served.serves(many.serve.clone(), None);
     let edge_feed = many.edge_feed.clone().with_vapid_key(crate::outbound::push::vapid_key);
@@ -156,7 +158,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     let (links, served) = (wires.links.clone(), wires.served.clone());
     let relay = LinkedRelay { me: settings.node.name.clone(), links, served };
     let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
-    Ok(Member { router, admin, stop, relay, isolated })
+    Ok(Member { router, outside, admin, stop, relay, isolated })
 }
 
 fn wires(

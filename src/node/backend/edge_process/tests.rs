@@ -114,6 +114,7 @@ async fn node_at(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>, at:
         let running = Running {
             relay: Some(member.relay),
             router: member.router,
+            outside: member.outside,
             rows,
             cluster: Some(member.admin),
             isolated: Some(member.isolated),
@@ -376,4 +377,13 @@ async fn the_tunnel_of_an_edge_leads_to_files_and_nowhere_else() {
         let answer = tunnels.send(request.body(Body::empty()).expect("a request")).await;
         assert_eq!(answer.expect("an answer").status(), status, "{path}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_webhook_goes_through_the_tunnel_to_a_node() {
+    let node = node(store(), "a", Vec::new()).await;
+    let edge = edge("dmz", vec![node.what.address.clone()]).await;
+    // Only a node knows which channels exist. An edge without a node responds with 503.
+    let (status, problem) = answered(&edge.what.public, ("POST", "/channels/wa"), "", Some(json!({}))).await;
+    assert_eq!((status, problem["code"].as_str()), (StatusCode::NOT_FOUND, Some("no_channel")));
 }

@@ -57,7 +57,14 @@ impl Admit for Known {
 async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     let runtime = Real::start();
     let ops = Ops::new(Lifecycle::default(), runtime.clone());
-    ops.open(Inside { router: router().await, admit: Arc::new(Known), cluster, files: None, drills: true });
+    ops.open(Inside {
+        router: router().await,
+        admit: Arc::new(Known),
+        cluster,
+        files: None,
+        channels: None,
+        drills: true,
+    });
     ops.router(Role::Node)
 }
 

@@ -21,7 +21,8 @@ impl Session {
             }
             EventKind::AttachmentFailed(failed) => {
                 let mut pending = state.pending.iter();
-                state.has_failed |= pending.any(|pending| pending.seq == failed.attachment && !pending.external);
+                state.has_failed |=
+                    pending.any(|pending| pending.seq == failed.attachment && !pending.external);
                 Some(failed.attachment)
             }
             EventKind::Notice(Notice::File { meta: Some(meta), .. }) => meta.attachment,

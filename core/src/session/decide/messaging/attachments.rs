@@ -64,7 +64,11 @@ impl DecisionBuilder<'_> {
     }
 
     /// The download was checked too, but other files may have arrived since.
-    fn admit_attachment(&self, pending: &PendingAttachment, stored: &AttachmentStored) -> Result<(), FileRefusal> {
+    fn admit_attachment(
+        &self,
+        pending: &PendingAttachment,
+        stored: &AttachmentStored,
+    ) -> Result<(), FileRefusal> {
         let rules = self.rules.service.files.clone().unwrap_or_default();
         rules.admit_type(&stored.mime)?;
         if pending.external {
@@ -76,8 +80,9 @@ impl DecisionBuilder<'_> {
 
     fn fail_attachment(&mut self, attachment: Seq, why: AttachmentFailure) {
         let Some(pending) = self.state.pending_attachment(attachment) else { return };
-        let should_notify =
-            !pending.external && !self.state.messaging.attachments.has_failed && self.state.phase == Phase::Online;
+        let should_notify = !pending.external
+            && !self.state.messaging.attachments.has_failed
+            && self.state.phase == Phase::Online;
         self.system(Audience::All, EventKind::AttachmentFailed(AttachmentFailed { attachment, why }));
         if should_notify {
             self.say_service_text(ServiceText::FileRejected);

@@ -2,8 +2,8 @@
 
 use crate::center::Files;
 use crate::session::event::{
-    Actor, AttachmentFailed, AttachmentFailure, AttachmentPending, AttachmentStored, Event, EventKind, MediaRef,
-    MessageMeta, Notice,
+    Actor, AttachmentFailed, AttachmentFailure, AttachmentPending, AttachmentStored, Event, EventKind,
+    MediaRef, MessageMeta, Notice,
 };
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start};
@@ -22,7 +22,8 @@ fn with_pending(count: usize) -> (Play, Vec<Seq>) {
 
 fn add_pending(play: &mut Play) -> Seq {
     let media = MediaRef { location: "media-1".into(), ..MediaRef::default() };
-    let what = EventKind::AttachmentPending(Box::new(AttachmentPending { media, meta: MessageMeta::default() }));
+    let what =
+        EventKind::AttachmentPending(Box::new(AttachmentPending { media, meta: MessageMeta::default() }));
     let (seq, by) = (play.session.seq().next(), play.by("customer"));
     let event = Event { seq, at: play.now, by, audience: Audience::All, id: None, masked: 0, what };
     play.session.apply(&event);
@@ -38,7 +39,9 @@ fn stored(attachment: Seq, mime: &str) -> Act {
 
 fn downloads(play: &Play) -> Vec<Seq> {
     let effects = play.session.effects().into_iter();
-    effects.filter_map(|effect| if let Effect::Download(seq) = effect.what { Some(seq) } else { None }).collect()
+    effects
+        .filter_map(|effect| if let Effect::Download(seq) = effect.what { Some(seq) } else { None })
+        .collect()
 }
 
 fn failures(play: &Play) -> Vec<(Seq, AttachmentFailure)> {
@@ -50,9 +53,7 @@ fn failures(play: &Play) -> Vec<(Seq, AttachmentFailure)> {
 }
 
 fn rejection_notices(play: &Play) -> usize {
-    let is_notice = |event: &&Event| {
-        matches!(&event.what, EventKind::Message { text, .. } if text.contains("could not accept your file"))
-    };
+    let is_notice = |event: &&Event| matches!(&event.what, EventKind::Message { text, .. } if text.contains("could not accept your file"));
     play.events.iter().filter(is_notice).count()
 }
 
@@ -62,7 +63,9 @@ fn two_files_are_downloaded_at_once_and_the_next_owner_resumes() {
     assert_eq!(downloads(&play), seqs[..2]);
     play.ask(Actor::System, stored(seqs[1], "image/jpeg"));
     let notice = play.events.last().unwrap();
-    let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &notice.what else { panic!("no file notice") };
+    let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &notice.what else {
+        panic!("no file notice")
+    };
     assert_eq!((&notice.by, meta.attachment), (&play.by("customer"), Some(seqs[1])));
     play.take_over();
     assert_eq!(downloads(&play), [seqs[0], seqs[2]]);
@@ -92,7 +95,10 @@ fn the_file_rules_apply_and_an_album_gets_one_notice() {
     for (seq, mime) in seqs.iter().zip(["text/html", "image/png", "image/png"]) {
         play.ask(Actor::System, stored(*seq, mime));
     }
-    assert_eq!(failures(&play), [(seqs[0], AttachmentFailure::Type), (seqs[2], AttachmentFailure::NotAllowed)]);
+    assert_eq!(
+        failures(&play),
+        [(seqs[0], AttachmentFailure::Type), (seqs[2], AttachmentFailure::NotAllowed)]
+    );
     assert_eq!(rejection_notices(&play), 1);
     let later = add_pending(&mut play);
     play.ask(Actor::System, stored(later, "image/png"));

@@ -1,0 +1,178 @@
+//! The configured channels with their health, for staff.
+
+use std::collections::BTreeMap;
+
+use axum::Json;
+use futures_util::future::try_join_all;
+use holdfast_channels::ErrorClass;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::center::messaging::{Channel, ChannelKind};
+use crate::center::{Center, StaffRole};
+use crate::edge::auth::Staff;
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::json::errors::{Code, Problem};
+use crate::json::time::Moment;
+use crate::outbound::channels::{Activity, Channels, Topic, is_expiring};
+use crate::types::Time;
+
+pub(in crate::edge) fn routes() -> Routes {
+    handlers![list_channels]
+}
+
+/// The channels that the caller may see.
+#[derive(Serialize, ToSchema)]
+struct ChannelList {
+    /// Ordered by name.
+    channels: Vec<ChannelStatus>,
+}
+
+/// A channel and its health. Times are those of all nodes, to within a second.
+#[derive(Serialize, ToSchema)]
+struct ChannelStatus {
+    name: String,
+    /// The name to display.
+    title: String,
+    /// The provider, such as `whatsapp`.
+    kind: &'static str,
+    service: String,
+    /// Whether it can write to an address that has never written.
+    can_start: bool,
+    /// The approved templates, with which a conversation can be started.
+    templates: Vec<ChannelTemplateSummary>,
+    status: ChannelHealth,
+    /// When a customer's message was last stored.
+    #[schema(required)]
+    last_received_at: Option<Moment>,
+    /// When the provider last accepted a message.
+    #[schema(required)]
+    last_sent_at: Option<Moment>,
+    /// When a webhook request was last rejected for its signature.
+    #[schema(required)]
+    last_bad_signature_at: Option<Moment>,
+    /// The latest failed send.
+    #[schema(required)]
+    last_error: Option<ChannelError>,
+    /// The URL to enter at the provider; for admins.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    webhook_url: Option<String>,
+}
+
+/// An approved template.
+#[derive(Serialize, ToSchema)]
+struct ChannelTemplateSummary {
+    /// The value of `template` in a request.
+    key: String,
+    language: String,
+    /// The text with its placeholders `{{1}}`, `{{2}}` and so on.
+    text: String,
+    /// The number of values that it takes.
+    placeholders: usize,
+}
+
+/// The health of a channel. It is `failing` or `credentials_rejected` from such an error until the next
+/// accepted message, and `secrets_unreadable` if the responding node cannot read its secret files.
+#[derive(Clone, Copy, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum ChannelHealth {
+    Ok,
+    Failing,
+    CredentialsRejected,
+    CredentialsExpiring,
+    SecretsUnreadable,
+}
+
+/// A failed send.
+#[derive(Serialize, ToSchema)]
+struct ChannelError {
+    at: Moment,
+    /// Such as `transient`, `auth_expired` or `recipient_unreachable`.
+    class: String,
+    /// A description with the provider's error code.
+    detail: String,
+    /// What the operator can do.
+    #[schema(required)]
+    fix: Option<String>,
+}
+
+/// List messaging channels
+///
+/// Staff see the channels of their units, and admins see all.
+#[utoipa::path(get, path = "/v1/channels", tag = "channels", responses((status = 200, body = ChannelList)))]
+async fn list_channels(shared: SharedState, caller: Staff) -> Result<Json<ChannelList>, Problem> {
+    let (channels, center) = (shared.channels.get().ok_or(Code::NotFound)?, shared.router.center());
+    let (is_admin, now) = (caller.is(StaffRole::Admin), shared.runtime.now());
+    let is_visible = |channel: &Channel| {
+        let service = center.services.get(&channel.service);
+        is_admin || service.is_some_and(|service| caller.who.units.contains(&service.unit))
+    };
+    let visible: BTreeMap<_, _> =
+        center.configured_channels().filter(|(_, channel)| is_visible(channel)).collect();
+    let reads: Vec<_> = visible.keys().map(|name| channels.activity(name)).collect();
+    let activities = try_join_all(reads).await.map_err(|_| Code::Unknown)?;
+    let statuses = visible.into_iter().zip(activities).map(|((name, channel), activity)| ChannelStatus {
+        webhook_url: is_admin.then(|| webhook_url(channels, &center, name)).flatten(),
+        ..status(name, channel, health(&center, name, &activity, now), &activity)
+    });
+    Ok(Json(ChannelList { channels: statuses.collect() }))
+}
+
+fn webhook_url(channels: &Channels, center: &Center, name: &str) -> Option<String> {
+    let account =
+        channels.account(center, name).ok().filter(|account| account.config.kind() != ChannelKind::Smpp)?;
+    Some(account.adapter.setup(&channels.context(&account)).webhook_url)
+}
+
+fn status(
+    name: &str,
+    channel: &Channel,
+    health: ChannelHealth,
+    latest: &BTreeMap<Topic, Activity>,
+) -> ChannelStatus {
+    let at = |topic| latest.get(&topic).map(|activity| Moment(Time(activity.at)));
+    let templates = channel.templates.iter().map(|(key, template)| ChannelTemplateSummary {
+        key: key.clone(),
+        language: template.language.clone(),
+        text: template.text.clone(),
+        placeholders: template.placeholders(),
+    });
+    ChannelStatus {
+        name: name.to_owned(),
+        title: channel.title.as_deref().unwrap_or(name).to_owned(),
+        kind: channel.kind().name(),
+        service: channel.service.clone(),
+        can_start: channel.kind().can_start(),
+        templates: templates.collect(),
+        status: health,
+        last_received_at: at(Topic::Received),
+        last_sent_at: at(Topic::Sent),
+        last_bad_signature_at: at(Topic::BadSignature),
+        last_error: latest.get(&Topic::Failed).cloned().map(|error| ChannelError {
+            at: Moment(Time(error.at)),
+            class: error.class,
+            detail: error.text,
+            fix: error.fix,
+        }),
+        webhook_url: None,
+    }
+}
+
+fn health(center: &Center, name: &str, latest: &BTreeMap<Topic, Activity>, now: Time) -> ChannelHealth {
+    let Some(channel) = center.channels.get(name) else { return ChannelHealth::SecretsUnreadable };
+    let sent_at = latest.get(&Topic::Sent).map_or(0, |sent| sent.at);
+    let error = latest.get(&Topic::Failed).filter(|error| error.at > sent_at);
+    let is_any = |classes: [ErrorClass; 2]| {
+        error.is_some_and(|error| classes.iter().any(|class| class.name() == error.class))
+    };
+    if is_any([ErrorClass::AuthExpired, ErrorClass::ConfigError]) {
+        ChannelHealth::CredentialsRejected
+    } else if is_any([ErrorClass::Transient, ErrorClass::UnknownOutcome]) {
+        ChannelHealth::Failing
+    } else if is_expiring(channel, now) {
+        ChannelHealth::CredentialsExpiring
+    } else {
+        ChannelHealth::Ok
+    }
+}

@@ -1,0 +1,225 @@
+//! `holdfast channel try`: checks a channel from its credentials to the receipt of a reply, and names the fix
+//! for each step that fails.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use clap::{Args, Subcommand};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+
+use super::super::exit::Exit;
+use super::super::ops::channels::{CheckRequest, Checked, TestProgress, TestRequest, WebhookSetup};
+use super::Remote;
+use super::remote::{Node, block_on};
+use crate::json::errors::Code;
+use crate::outbound::http_client;
+use crate::runtime::{Real, Runtime};
+
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+/// Time for the provider to accept the reply, and again for its receipt.
+const REPLY_TIMEOUT: Duration = Duration::from_secs(30);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Subcommands of `channel`.
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// Check a channel's credentials and webhook, then exchange a test message with your phone.
+    Try(Try),
+}
+
+const HELP: &str = "\
+Examples:
+  holdfast channel try wa               # Check, wait for a test message, and reply
+  holdfast channel try wa --wait 0      # Only check, and print the webhook settings and templates
+  holdfast channel try tg --register    # First register the webhook at Telegram
+
+The channel must be in the active configuration. The command prints a phrase for you to send, and replies
+only to that phrase, so it is safe on a channel that customers use. It requires the role admin, and exits
+with 1 if a step fails.";
+
+/// Options of `channel try`.
+#[derive(Debug, Args)]
+#[command(after_help = HELP)]
+pub struct Try {
+    /// The NAME of a [channel.NAME] table
+    name: String,
+    /// First set the webhook at Telegram, replacing the current one, or subscribe the Meta app to the account
+    #[arg(long)]
+    register: bool,
+    /// Seconds to wait for the test message; 0 skips the test
+    #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u64).range(..=3_600))]
+    wait: u64,
+    #[command(flatten)]
+    node: Remote,
+}
+
+/// One run of the command.
+struct Trial {
+    node: Node,
+    runtime: Arc<dyn Runtime>,
+    /// The channel's path on the ops listener.
+    path: String,
+    has_failed: bool,
+}
+
+/// Runs a subcommand of `channel`.
+pub fn run(Command::Try(options): &Command) -> anyhow::Result<Exit> {
+    block_on(async {
+        let path = format!("/channels/{}", utf8_percent_encode(&options.name, NON_ALPHANUMERIC));
+        let mut trial =
+            Trial { node: Node::of(&options.node)?, runtime: Real::start(), path, has_failed: false };
+        let checked = trial.check(options).await?;
+        if checked.is_usable && options.wait > 0 {
+            trial.exchange(&checked, Duration::from_secs(options.wait)).await?;
+        }
+        Ok(if trial.has_failed { Exit::Failed } else { Exit::Stopped })
+    })
+}
+
+impl Trial {
+    fn report(&mut self, text: &str, fix: Option<&str>) {
+        self.has_failed |= fix.is_some();
+        match fix {
+            None => println!("ok    {text}"),
+            Some(fix) => println!("FAIL  {text}\n      Fix: {fix}"),
+        }
+    }
+
+    async fn check(&mut self, options: &Try) -> anyhow::Result<Checked> {
+        let request = CheckRequest { register: options.register };
+        let checked: Checked = self.node.post(&format!("{}/check", self.path), &request).await?;
+        checked.findings.iter().for_each(|(text, fix)| self.report(text, fix.as_deref()));
+        if let Some(webhook) = &checked.webhook {
+            match probe(&webhook.url).await {
+                Ok(()) => self.report("The webhook URL reaches this channel.", None),
+                Err(cause) => self.report(
+                    &format!("The webhook URL does not reach this channel from this machine: {cause}"),
+                    Some(
+                        "Set `messaging.public_url` to the public listener's URL, with a valid certificate, and \
+                         let your proxy forward /channels/ to that listener.",
+                    ),
+                ),
+            }
+            print_setup(webhook);
+        }
+        print!("{}", templates_as_toml(&options.name, &checked.templates));
+        Ok(checked)
+    }
+
+    async fn exchange(&mut self, checked: &Checked, wait: Duration) -> anyhow::Result<()> {
+        let mut request = TestRequest {
+            phrase: format!("holdfast {}", 1_000 + self.runtime.random() % 9_000),
+            since: None,
+        };
+        request.since = Some(self.poll(&request, Duration::ZERO, |_| true).await?.now);
+        println!("\nSend this message to the channel within {} seconds: {}", wait.as_secs(), request.phrase);
+        let progress = self.poll(&request, wait, |progress| progress.session.is_some()).await?;
+        let Some(session) = &progress.session else {
+            self.report("The test message did not arrive.", Some(missing_message_fix(checked, &progress)));
+            return Ok(());
+        };
+        self.report(&format!("The message arrived in conversation {session}."), None);
+        let mut progress = self.poll(&request, REPLY_TIMEOUT, |it| it.sent || it.failure.is_some()).await?;
+        if progress.sent {
+            self.report("The provider accepted the reply.", None);
+            if !checked.receipts {
+                println!("      This channel sends no receipts, so check that the reply is on your phone.");
+                return Ok(());
+            }
+            progress =
+                self.poll(&request, REPLY_TIMEOUT, |it| it.receipt.is_some() || it.failure.is_some()).await?;
+        }
+        match (progress.failure, progress.receipt) {
+            (Some((cause, fix)), _) => {
+                let fix = fix.as_deref().unwrap_or("Look up the code in the provider's documentation.");
+                self.report(&format!("The reply was not delivered. {cause}"), Some(fix));
+            }
+            (None, Some(receipt)) => self.report(&format!("The provider reported the reply as {receipt}."), None),
+            (None, None) if progress.sent => self.report(
+                "No receipt arrived for the reply.",
+                Some("Open the conversation on your phone, and subscribe to all the fields that are listed above."),
+            ),
+            (None, None) => self.report(
+                "The reply was not sent in time.",
+                Some("Check `last_error` in GET /v1/channels, and the node's log."),
+            ),
+        }
+        Ok(())
+    }
+
+    /// The first progress that satisfies `is_done`, or the last one within `limit`.
+    async fn poll(
+        &self,
+        request: &TestRequest,
+        limit: Duration,
+        is_done: impl Fn(&TestProgress) -> bool,
+    ) -> anyhow::Result<TestProgress> {
+        let clock = || Duration::from_nanos(self.runtime.monotonic());
+        let deadline = clock() + limit;
+        loop {
+            let progress: TestProgress = self.node.post(&format!("{}/test", self.path), request).await?;
+            if is_done(&progress) || clock() >= deadline {
+                return Ok(progress);
+            }
+            self.runtime.sleep(POLL_INTERVAL).await;
+        }
+    }
+}
+
+/// Posts an unsigned request, which only a Holdfast that knows the channel rejects as `signature_bad`.
+async fn probe(url: &str) -> Result<(), String> {
+    let client = http_client::build(|builder| {
+        builder.timeout(PROBE_TIMEOUT).redirect(reqwest::redirect::Policy::none())
+    });
+    let request = client.map_err(|error| error.to_string())?.post(url).body("{}");
+    let response = request.send().await.map_err(http_client::describe)?;
+    let status = response.status();
+    let problem: serde_json::Value = response.json().await.unwrap_or_default();
+    let expected = Code::SignatureBad.spec().code;
+    if problem["code"] == expected {
+        Ok(())
+    } else {
+        Err(format!("it responded with {status}, not with `{expected}`."))
+    }
+}
+
+fn print_setup(webhook: &WebhookSetup) {
+    println!("\n{}\n  Webhook URL:   {}", webhook.instructions, webhook.url);
+    webhook.verify_token.iter().for_each(|token| println!("  Verify token:  {token}"));
+    if !webhook.fields.is_empty() {
+        println!("  Subscribe to:  {}", webhook.fields.join(", "));
+    }
+}
+
+fn missing_message_fix(checked: &Checked, progress: &TestProgress) -> &'static str {
+    if progress.bad_signature {
+        "Requests arrived with an invalid signature. Compare the channel's secret with the provider's, and \
+         `messaging.public_url` with the URL that you entered there."
+    } else if checked.is_shared {
+        "The channel is shared, so your message may have gone to `upstream`. Try another phone, or raise `share`."
+    } else if progress.any_message {
+        "Other messages arrived. Run the command again, and send exactly the phrase that it prints."
+    } else {
+        "Enter the webhook settings above at the provider, and check that the channel's IDs are those of the \
+         account that you wrote to."
+    }
+}
+
+/// A template that is approved in several languages gets one table for each.
+fn templates_as_toml(channel: &str, templates: &[(String, String, String)]) -> String {
+    let (mut toml, mut keys) = (String::new(), BTreeSet::new());
+    for (name, language, text) in templates {
+        let key = if keys.insert(name) { name.clone() } else { format!("{name}-{language}") };
+        let [channel, key] = [channel, &key].map(toml_edit::Key::new);
+        let [name, language, text] = [name, language, text].map(|value| toml::Value::from(value.as_str()));
+        toml += &format!(
+            "\n[channel.{channel}.template.{key}]\nname = {name}\nlanguage = {language}\ntext = {text}\n"
+        );
+    }
+    if toml.is_empty() {
+        toml
+    } else {
+        format!("\n# Approved templates, to add to the configuration:\n{toml}")
+    }
+}

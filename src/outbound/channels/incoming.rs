@@ -1,0 +1,172 @@
+//! Converts an adapter's events into those of conversations, and submits them.
+
+use std::collections::BTreeMap;
+
+use holdfast_channels as adapter;
+use holdfast_channels::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
+
+use super::activity::{Topic, is_test_phrase};
+use super::send::delivery_reason;
+use super::{Account, Channels, attachments};
+use crate::metrics;
+use crate::session::content::Answer;
+use crate::session::event::ReceiptStatus;
+use crate::shard::api::RequestError;
+use crate::shard::api::messaging::inbound::{
+    Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
+};
+use crate::types::{Seq, SessionId, Time};
+
+/// The fact that holds what the customer's device can display.
+pub(super) const DEVICE_FACT: &str = "device";
+
+impl Channels {
+    /// Stores one event of a provider. The caller submits the events of one address one at a time.
+    ///
+    /// # Errors
+    /// It may not be stored, so the provider must deliver it again.
+    pub async fn receive(&self, account: &Account, event: adapter::InboundEvent) -> Result<(), RequestError> {
+        let count =
+            |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
+        let event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
+        let Some(event) = convert(event) else {
+            count("ignored");
+            return Ok(());
+        };
+        let is_message = matches!(event.kind, InboundKind::Message(_) | InboundKind::Choice { .. });
+        let test_phrase = match &event.kind {
+            InboundKind::Message(message) if is_test_phrase(&message.text) => Some(message.text.clone()),
+            _ => None,
+        };
+        let acknowledged = self.router.receive(&account.name, event).await?;
+        if let (true, Acknowledged::Stored(Some(session))) = (is_message, acknowledged) {
+            self.activity.note(&account.name, Topic::Received);
+            test_phrase.iter().for_each(|phrase| self.activity.note_test(&account.name, phrase, session));
+        }
+        Ok(())
+    }
+
+    /// Fetches content whose URL expires within seconds.
+    async fn resolve(
+        &self,
+        account: &Account,
+        event: adapter::InboundEvent,
+    ) -> Result<adapter::InboundEvent, RequestError> {
+        if !matches!(event.kind, adapter::InboundKind::Deferred { .. }) {
+            return Ok(event);
+        }
+        match self.run(account, &Job::Resolve(Box::new(event.clone()))).await {
+            Ok(Outcome::Resolved(resolved)) => Ok(*resolved),
+            Ok(_) => Ok(event),
+            Err(error) => {
+                tracing::warn!(outside = account.name, error = %error.reason, "cannot fetch a customer's reply");
+                let may_succeed = error.is_temporary && error.reason.class != ErrorClass::AuthExpired;
+                if may_succeed { Err(RequestError::Unknown) } else { Ok(event) }
+            }
+        }
+    }
+}
+
+/// Whether the event is a receipt or an echo of a message that Holdfast sent.
+#[must_use]
+pub fn has_our_correlation(event: &adapter::InboundEvent) -> bool {
+    let id = match &event.kind {
+        adapter::InboundKind::Receipt(receipt) => receipt.correlation.as_deref(),
+        adapter::InboundKind::Echo(echo) => echo.correlation.as_deref(),
+        _ => None,
+    };
+    id.and_then(correlation).is_some()
+}
+
+/// `None` for an event that is only counted.
+fn convert(event: adapter::InboundEvent) -> Option<InboundEvent> {
+    let addresses = event.addresses.iter().map(|address| address.value.clone()).collect();
+    let adapter::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
+    Some(InboundEvent {
+        addresses,
+        provider_id,
+        sent_at: sent_at.map(|at| Time(at.0)),
+        nick: profile.name.or(profile.username),
+        facts: profile
+            .device
+            .map(|device| (DEVICE_FACT.to_owned(), device))
+            .into_iter()
+            .collect::<BTreeMap<_, _>>(),
+        kind: convert_kind(kind)?,
+    })
+}
+
+fn convert_kind(kind: adapter::InboundKind) -> Option<InboundKind> {
+    use adapter::InboundKind as Reported;
+    Some(match kind {
+        Reported::Message(adapter::InboundMessage { text, files, answer: Some(chosen), .. })
+            if files.is_empty() =>
+        {
+            InboundKind::Choice { text, answer: answer(chosen) }
+        }
+        Reported::Message(content) => InboundKind::Message(message(content)),
+        Reported::Echo(echo) => InboundKind::Echo {
+            correlation: echo.correlation.as_deref().and_then(correlation),
+            message: message(echo.message),
+        },
+        Reported::Receipt(reported) => InboundKind::Receipt(receipt(reported)),
+        Reported::Reaction { target, emoji } => InboundKind::Reaction { target, emoji },
+        Reported::Edit { target, text } => InboundKind::Edit { target, text, revision: None },
+        Reported::Delete { target } => InboundKind::Unsend { target },
+        Reported::Typing(on) => InboundKind::Typing(on),
+        Reported::OptOut => InboundKind::OptOut,
+        Reported::OptIn => InboundKind::OptIn,
+        Reported::AddressChanged { previous } => InboundKind::AddressChanged {
+            previous: previous.into_iter().map(|address| address.value).collect(),
+        },
+        Reported::Unsupported { kind } => InboundKind::Unsupported(kind),
+        // Its content could not be fetched.
+        Reported::Deferred { .. } => InboundKind::Unsupported("interactive".to_owned()),
+        Reported::Ignored(_) => return None,
+    })
+}
+
+fn message(message: adapter::InboundMessage) -> InboundMessage {
+    let files = message.files.into_iter().map(attachments::stored_media).collect();
+    InboundMessage { text: message.text, files, reply_to: message.reply_to }
+}
+
+fn answer(answer: adapter::Answer) -> Answer {
+    let picked = answer.picked.into_iter().map(|pick| match pick {
+        Pick::Id(id) => id,
+        Pick::Position(position) => format!("#{position}"),
+    });
+    Answer { to: Seq(answer.question), picked: picked.collect(), values: answer.values }
+}
+
+fn receipt(receipt: adapter::Receipt) -> InboundReceipt {
+    let (target, watermark) = match receipt.target {
+        ReceiptTarget::Message(id) => (Some(id).filter(|id| !id.is_empty()), None),
+        ReceiptTarget::Watermark(until) => (None, Some(Time(until.0))),
+    };
+    let (status, failure) = match receipt.status {
+        adapter::ReceiptStatus::Sent => (ReceiptStatus::Sent, None),
+        adapter::ReceiptStatus::Delivered => (ReceiptStatus::Delivered, None),
+        adapter::ReceiptStatus::Read => (ReceiptStatus::Read, None),
+        adapter::ReceiptStatus::Failed(reason) => (ReceiptStatus::Failed, Some(reason)),
+    };
+    InboundReceipt {
+        status,
+        target,
+        correlation: receipt.correlation.as_deref().and_then(correlation),
+        watermark,
+        reason: failure.as_ref().map(|failure| delivery_reason(failure.class)),
+        code: failure.and_then(|failure| failure.code),
+    }
+}
+
+/// Reads `SESSION.SEQ.PART`. Another application that shares the account may use the same field.
+fn correlation(id: &str) -> Option<CorrelationId> {
+    let (session, rest) = id.split_once('.')?;
+    let (seq, part) = rest.split_once('.')?;
+    Some(CorrelationId {
+        session: SessionId::parse(session)?,
+        seq: Seq(seq.parse().ok()?),
+        part: part.parse().ok()?,
+    })
+}

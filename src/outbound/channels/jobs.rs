@@ -1,0 +1,182 @@
+//! Runs one attempt at an adapter's job, step by step, with the account's access token.
+
+use std::time::Duration;
+
+use futures_util::stream::{self, StreamExt as _};
+use holdfast_channels::{Context, Download, ErrorClass, Job, Outcome, Reason, Response, Secret, Step, Time};
+use reqwest::Url;
+use reqwest::header::{CONTENT_TYPE, LOCATION};
+
+use super::account::Token;
+use super::hosts::{Forbidden, Trust};
+use super::transport::{Chunks, interrupted, with_cipher};
+use super::{Account, Channels};
+
+/// Requests of one attempt.
+const STEPS_MAX: usize = 256;
+/// Redirects of one download.
+const REDIRECTS_MAX: usize = 3;
+/// A token is renewed this long before it expires, or after half its lifetime if that is later.
+const TOKEN_MARGIN: Duration = Duration::from_secs(120);
+
+/// Why an attempt failed. It is safe to log.
+#[derive(Clone, Debug)]
+pub struct JobError {
+    /// The class, the provider's code and a description.
+    pub reason: Reason,
+    /// Whether a later attempt may succeed.
+    pub is_temporary: bool,
+}
+
+impl JobError {
+    pub(super) fn permanent(class: ErrorClass, text: impl Into<String>) -> Self {
+        Self { reason: Reason::new(class, text), is_temporary: false }
+    }
+
+    pub(super) fn unexpected() -> Self {
+        Self::permanent(ErrorClass::Unexpected, "The adapter ended the job with an unexpected result.")
+    }
+}
+
+impl From<Forbidden> for JobError {
+    fn from(forbidden: Forbidden) -> Self {
+        Self::permanent(ErrorClass::ContentRejected, forbidden.to_string())
+    }
+}
+
+/// The end of a successful attempt.
+pub(super) enum Finished {
+    Done(Outcome),
+    File(OpenFile),
+}
+
+/// A download whose content has not been read.
+pub(super) struct OpenFile {
+    pub(super) name: Option<String>,
+    pub(super) size: Option<u64>,
+    pub(super) chunks: Chunks,
+}
+
+impl Channels {
+    /// The context of one webhook request or attempt, without an access token.
+    #[must_use]
+    pub fn context(&self, account: &Account) -> Context {
+        let mut random = [0; 32];
+        for half in random.chunks_mut(16) {
+            half.copy_from_slice(&self.runtime.random().to_le_bytes());
+        }
+        let webhook_url = format!("{}/channels/{}", account.public_url, account.name);
+        Context { now: Time(self.runtime.now().0), webhook_url, token: None, random }
+    }
+
+    /// Makes one attempt at a job that does not download a file.
+    ///
+    /// # Errors
+    /// The provider could not be reached, or rejected a request.
+    pub async fn run(&self, account: &Account, job: &Job) -> Result<Outcome, JobError> {
+        match self.attempt(account, job).await? {
+            Finished::Done(outcome) => Ok(outcome),
+            Finished::File(_) => Err(JobError::unexpected()),
+        }
+    }
+
+    /// If the provider rejects a renewable token, the job runs once more with a new one.
+    pub(super) async fn attempt(&self, account: &Account, job: &Job) -> Result<Finished, JobError> {
+        if !account.provider.renewable_token || matches!(job, Job::Forward(_)) {
+            return self.steps(account, job, None).await;
+        }
+        let token = self.token(account, None).await?;
+        match self.steps(account, job, Some(token.clone())).await {
+            Err(error) if error.reason.class == ErrorClass::AuthExpired => {
+                let renewed = self.token(account, Some(&token)).await?;
+                self.steps(account, job, Some(renewed)).await
+            }
+            finished => finished,
+        }
+    }
+
+    /// The current token, unless it is the rejected one.
+    async fn token(&self, account: &Account, rejected: Option<&Secret>) -> Result<Secret, JobError> {
+        let mut cached = account.token.lock().await;
+        cached.take_if(|token| self.clock() >= token.renew_at || Some(&token.secret) == rejected);
+        if let Some(token) = &*cached {
+            return Ok(token.secret.clone());
+        }
+        // Messages wait while the operator repairs the credentials.
+        let fetched = self.steps(account, &Job::FetchToken, None).await;
+        let fetched = fetched.map_err(|error| JobError { is_temporary: true, ..error })?;
+        let Finished::Done(Outcome::Token { token, expires_in }) = fetched else {
+            return Err(JobError::unexpected());
+        };
+        let lifetime = expires_in.saturating_sub(TOKEN_MARGIN).max(expires_in / 2);
+        *cached = Some(Token { secret: token.clone(), renew_at: self.clock().saturating_add(lifetime) });
+        Ok(token)
+    }
+
+    async fn steps(&self, account: &Account, job: &Job, token: Option<Secret>) -> Result<Finished, JobError> {
+        let context = Context { token, ..self.context(account) };
+        let mut responses = Vec::new();
+        while responses.len() <= STEPS_MAX {
+            let response = match account.adapter.next_step(&context, job, &responses) {
+                Step::Request(request) => {
+                    let url = Url::parse(&request.url).map_err(|_| Forbidden::Invalid)?;
+                    let is_upstream = matches!(job, Job::Forward(_));
+                    let trust = if is_upstream { Trust::Configured } else { account.hosts.check(&url)? };
+                    self.exchange(&request, url, trust).await?
+                }
+                Step::Download(download) => match self.download(account, download).await? {
+                    Ok(file) => return Ok(Finished::File(file)),
+                    Err(response) => response,
+                },
+                Step::Pdu(_) => return Err(JobError::unexpected()),
+                Step::Done(outcome) => return Ok(Finished::Done(outcome)),
+                Step::Retry(reason) => return Err(JobError { reason, is_temporary: true }),
+                Step::Fail(reason) => return Err(JobError { reason, is_temporary: false }),
+            };
+            responses.push(response);
+        }
+        Err(JobError::permanent(ErrorClass::Unexpected, "The job needs too many requests."))
+    }
+
+    /// The file, or else the response that came instead of it.
+    async fn download(
+        &self,
+        account: &Account,
+        download: Download,
+    ) -> Result<Result<OpenFile, Response>, JobError> {
+        let Download { mut request, cipher, error_types, name, size, .. } = download;
+        let mut url = Url::parse(&request.url).map_err(|_| Forbidden::Invalid)?;
+        for _ in 0..=REDIRECTS_MAX {
+            let response = self.open(&request, url.clone(), account.hosts.check(&url)?).await?;
+            let header = |name| response.headers().get(name).and_then(|value| value.to_str().ok());
+            if let Some(location) = header(LOCATION).filter(|_| response.status().is_redirection()) {
+                let next = url.join(location).map_err(|_| Forbidden::Invalid)?;
+                // Any of the adapter's headers may be a credential.
+                if next.origin() != url.origin() {
+                    request = holdfast_channels::Request::get(next.as_str());
+                }
+                url = next;
+                continue;
+            }
+            let content_type = header(CONTENT_TYPE).unwrap_or_default().to_ascii_lowercase();
+            if !response.status().is_success()
+                || error_types.iter().any(|error| content_type.starts_with(error))
+            {
+                return self.read(response).await.map(Err).map_err(|cause| interrupted(false, cause));
+            }
+            let size = response.content_length().or(size);
+            return Ok(Ok(OpenFile { name, size, chunks: with_cipher(chunks(response), cipher) }));
+        }
+        Err(JobError::permanent(ErrorClass::ContentRejected, "The download was redirected too often."))
+    }
+}
+
+fn chunks(response: reqwest::Response) -> Chunks {
+    let next = |mut response: reqwest::Response| async move {
+        match response.chunk().await {
+            Ok(chunk) => Ok(chunk.map(|chunk| (chunk, response))),
+            Err(error) => Err(std::io::Error::other(error.without_url())),
+        }
+    };
+    stream::try_unfold(response, next).boxed()
+}

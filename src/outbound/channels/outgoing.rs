@@ -1,0 +1,172 @@
+//! Converts a conversation's event into the message that an adapter splits and sends.
+
+use std::collections::BTreeMap;
+
+use holdfast_channels as adapter;
+use holdfast_channels::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
+
+use super::incoming::DEVICE_FACT;
+use super::{Account, Channels, system};
+use crate::files::FileCopy;
+use crate::files::kind::served_as;
+use crate::session::content::{Content, FieldInput, Item, Kind, Rich};
+use crate::session::event::{DeliveryReason, Event, EventKind, Notice};
+use crate::shard::api::RequestError;
+use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage};
+use crate::types::file::FileId;
+use crate::types::{Audience, Seq, SessionId, Time};
+
+/// How long the link to a file is valid, in milliseconds.
+const FILE_LINK: u64 = 7 * 24 * 3_600_000;
+
+impl Channels {
+    /// The message to send, or else the outcome of the attempt.
+    pub(super) async fn outgoing(
+        &self,
+        account: &Account,
+        message: &OutgoingMessage,
+    ) -> Result<Outgoing, Outcome> {
+        let (session, event) = (message.conversation.id(), &*message.event);
+        let reply_to = message.quoted_provider_id.clone();
+        let mut outgoing = Outgoing { seq: event.seq.0, reply_to, ..Outgoing::default() };
+        match &event.what {
+            EventKind::Message { text, rich, .. } => {
+                outgoing.text.clone_from(text);
+                match rich.as_deref() {
+                    Some(Rich::Content(shown)) => {
+                        outgoing.file = self.displayed_file(account, session, shown).await?;
+                        outgoing.content = Some(content(shown));
+                    }
+                    Some(Rich::Template(template)) => {
+                        let (name, language) = (template.name.clone(), template.language.clone());
+                        outgoing.template =
+                            Some(adapter::Template { name, language, values: template.values.clone() });
+                    }
+                    Some(Rich::Answer(_) | Rich::Attributes(_)) | None => {}
+                }
+            }
+            EventKind::Notice(Notice::Url(url)) => outgoing.text.clone_from(url),
+            // A file that another system keeps.
+            EventKind::Notice(Notice::File { file, name, .. }) if FileId::parse(file).is_none() => {
+                let is_url = file.starts_with("https://") || file.starts_with("http://");
+                outgoing.text = if is_url { format!("{name}\n{file}") } else { name.clone() };
+            }
+            _ => {
+                let file = self.stored_file(account, session, event).await?;
+                outgoing.file = Some(file.ok_or(Outcome::Skipped(DeliveryReason::Cancelled))?);
+            }
+        }
+        Ok(outgoing)
+    }
+
+    /// The stored file that a media item displays, if the customer may see it.
+    async fn displayed_file(
+        &self,
+        account: &Account,
+        session: SessionId,
+        content: &Content,
+    ) -> Result<Option<OutgoingFile>, Outcome> {
+        let item = content.items.first().filter(|_| content.kind == Kind::Media);
+        let Some(seq) = item.and_then(|item| item.file).filter(|seq| seq.0 > 0) else { return Ok(None) };
+        let page = match self.router.page(system(), session, Seq(seq.0 - 1), 1).await {
+            Ok(page) => page,
+            Err(RequestError::Refused(_)) => return Ok(None),
+            Err(_) => return Err(Outcome::retry(DeliveryReason::Unavailable)),
+        };
+        match page.events.first().filter(|event| event.seq == seq && event.audience == Audience::All) {
+            Some(event) => self.stored_file(account, session, event).await,
+            None => Ok(None),
+        }
+    }
+
+    /// `None` if the event shares no stored file, or the file has been deleted.
+    async fn stored_file(
+        &self,
+        account: &Account,
+        session: SessionId,
+        event: &Event,
+    ) -> Result<Option<OutgoingFile>, Outcome> {
+        let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what else {
+            return Ok(None);
+        };
+        let Some(id) = FileId::parse(file) else { return Ok(None) };
+        let unavailable = || Outcome::retry(DeliveryReason::Unavailable);
+        let copy = FileCopy { session, key: id.key };
+        if !self.files.as_ref().ok_or_else(unavailable)?.has(copy).await.map_err(|_| unavailable())? {
+            return Ok(None);
+        }
+        // The link's length does not depend on the time, so every attempt splits the message alike.
+        let expires = self.runtime.now().plus(FILE_LINK);
+        let path = self.file_host.link(copy, (name, mime, *bytes), expires).ok_or_else(unavailable)?;
+        Ok(Some(OutgoingFile {
+            id: format!("{session}/{:032x}", id.key),
+            name: name.clone(),
+            mime: served_as(mime).to_owned(),
+            size: *bytes,
+            url: format!("{}{path}", account.public_url),
+        }))
+    }
+}
+
+/// The copy that [`OutgoingFile::id`] names.
+pub(super) fn file_copy(id: &str) -> Option<FileCopy> {
+    let (session, key) = id.split_once('/')?;
+    Some(FileCopy { session: SessionId::parse(session)?, key: u128::from_str_radix(key, 16).ok()? })
+}
+
+/// What an adapter may know about the customer's latest message.
+pub(super) fn conversation_info(
+    facts: &BTreeMap<String, String>,
+    provider_id: Option<&str>,
+    at: Option<Time>,
+) -> ConversationInfo {
+    ConversationInfo {
+        last_inbound_id: provider_id.map(str::to_owned),
+        last_inbound_at: at.map(|at| adapter::Time(at.0)),
+        device: facts.get(DEVICE_FACT).cloned(),
+    }
+}
+
+fn content(content: &Content) -> adapter::Content {
+    let kind = match content.kind {
+        Kind::QuickReplies => ContentKind::QuickReplies,
+        Kind::List => ContentKind::List,
+        Kind::Cards => ContentKind::Cards,
+        Kind::Form => ContentKind::Form,
+        Kind::Time => ContentKind::Time,
+        Kind::Link => ContentKind::Link,
+        Kind::Media => ContentKind::Media,
+    };
+    let items = content.items.iter().cloned().map(item).collect();
+    adapter::Content { kind, button: content.button.clone(), multiple: content.multiple, items }
+}
+
+fn item(item: Item) -> adapter::Item {
+    let Item {
+        id,
+        title,
+        text,
+        image,
+        section,
+        url,
+        file: _,
+        at,
+        minutes,
+        input,
+        required,
+        choices,
+        actions,
+    } = item;
+    let input = input.map(|input| match input {
+        FieldInput::Text => adapter::FieldInput::Text,
+        FieldInput::Email => adapter::FieldInput::Email,
+        FieldInput::Phone => adapter::FieldInput::Phone,
+        FieldInput::Number => adapter::FieldInput::Number,
+        FieldInput::Date => adapter::FieldInput::Date,
+        FieldInput::Choice => adapter::FieldInput::Choice,
+    });
+    let actions =
+        actions.into_iter().map(|it| adapter::Action { id: it.id, title: it.title, url: it.url }).collect();
+    let at = at.map(|at| adapter::Time(at.0));
+    adapter::Item { id, title, text, image, section, url, at, minutes, input, required, choices, actions }
+}

@@ -1,0 +1,127 @@
+//! The channel kind of the delivery port: one attempt at one part of a message, and typing indicators.
+
+use holdfast_channels as adapter;
+use holdfast_channels::{Delivery, ErrorClass, Job, PartBody, render, sms};
+
+use super::activity::Topic;
+use super::outgoing::conversation_info;
+use super::{Account, Channels, JobError, NoAccount, adapters};
+use crate::metrics;
+use crate::session::event::DeliveryReason;
+use crate::shard::api::messaging::delivery::{
+    Attempt, Cause, Deferral, Outcome, OutgoingMessage, Sent, TypingIndicator,
+};
+
+impl Channels {
+    /// Sends the part of the message that the attempt names.
+    pub(in crate::outbound) async fn deliver(&self, attempt: &Attempt, message: &OutgoingMessage) -> Outcome {
+        let account = match self.account(&attempt.center, &attempt.name) {
+            Ok(account) => account,
+            Err(NoAccount::NotConfigured) => return Outcome::failed(DeliveryReason::Unconfigured),
+            Err(NoAccount::Suspended) => return Outcome::retry(DeliveryReason::Credentials),
+        };
+        let (delivery, more) = match self.prepare(&account, message).await {
+            Ok(prepared) => prepared,
+            Err(outcome) => return outcome,
+        };
+        let (fallback, billed) = (delivery.part.fallback.is_some(), billed(&account, &delivery.part.body));
+        let is_template = matches!(delivery.part.body, PartBody::Template { .. });
+        let error = match self.run(&account, &Job::Send(Box::new(delivery))).await {
+            Ok(adapter::Outcome::Sent { provider_id, await_receipt }) => {
+                self.activity.note(&account.name, Topic::Sent);
+                if account.config.is_paid() {
+                    metrics::messaging().billable.with_label_values(&[account.name.as_str()]).inc_by(billed);
+                }
+                let await_receipt = await_receipt.is_some();
+                return Outcome::Sent(Sent { provider_id, fallback, more, await_receipt, ..Sent::default() });
+            }
+            Ok(_) => JobError::unexpected(),
+            Err(error) => error,
+        };
+        self.activity.note_error(&account.name, &error.reason);
+        if error.reason.class == ErrorClass::OptedOut {
+            // If this write is lost, the provider rejects the next message too.
+            let _ = self.router.set_opted_out(&account.name, &message.address, true).await;
+        }
+        outcome(error, is_template)
+    }
+
+    /// The part to send and whether more follow, or else the outcome of the attempt.
+    async fn prepare(
+        &self,
+        account: &Account,
+        message: &OutgoingMessage,
+    ) -> Result<(Delivery, bool), Outcome> {
+        let (latest, written_at) = (&message.last_inbound, message.conversation.send_history().last_inbound);
+        let conversation = conversation_info(&latest.facts, latest.provider_id.as_deref(), written_at);
+        let capabilities = account.adapter.capabilities(&self.context(account), &conversation);
+        let parts = render::split(&self.outgoing(account, message).await?, &capabilities);
+        let (index, count) = (message.part as usize, parts.len());
+        let missing =
+            if index == 0 { Outcome::Skipped(DeliveryReason::Unsupported) } else { Outcome::NoMoreParts };
+        let part = parts.into_iter().nth(index).ok_or(missing)?;
+        match self.router.address_flags(&account.name, &message.address).await {
+            Ok(flags) if flags.opted_out => return Err(Outcome::failed(DeliveryReason::OptedOut)),
+            Ok(_) => {}
+            Err(_) => return Err(Outcome::retry(DeliveryReason::Unavailable)),
+        }
+        let deferred = |wait| Outcome::Deferred { cause: Deferral::Busy, wait };
+        account.admit(&message.address, self.clock()).map_err(deferred)?;
+        let delivery = Delivery {
+            to: adapters::address(account.config.kind(), &message.address),
+            part,
+            correlation: message.correlation_id(),
+            written_at: adapter::Time(message.event.at.0),
+            human: message.by_agent,
+            conversation,
+        };
+        Ok((delivery, index + 1 < count))
+    }
+
+    /// Sends a typing indicator, if the channel has them. A failure is ignored.
+    pub(in crate::outbound) async fn typing(&self, indicator: &TypingIndicator) {
+        let Ok(account) = self.account(&indicator.center, &indicator.name) else { return };
+        let latest = &indicator.last_inbound;
+        let conversation = conversation_info(&latest.facts, latest.provider_id.as_deref(), None);
+        if account.adapter.capabilities(&self.context(&account), &conversation).typing {
+            let to = adapters::address(account.config.kind(), &indicator.address);
+            let _ = self.run(&account, &Job::Typing { to, on: indicator.on, conversation }).await;
+        }
+    }
+}
+
+/// The number of messages that the provider bills for a part.
+fn billed(account: &Account, body: &PartBody) -> u64 {
+    match body {
+        PartBody::Text(text) if account.config.kind().is_sms() => {
+            sms::segment_count(&sms::normalize(text)) as u64
+        }
+        _ => 1,
+    }
+}
+
+fn outcome(error: JobError, is_template: bool) -> Outcome {
+    let adapter::Reason { class, code, retry_after, .. } = error.reason;
+    let reason = match class {
+        ErrorClass::UnknownOutcome => return Outcome::Unknown,
+        ErrorClass::ContentRejected if is_template => DeliveryReason::Template,
+        _ => delivery_reason(class),
+    };
+    let cause = Cause { reason, code };
+    if error.is_temporary { Outcome::Retry { cause, after: retry_after } } else { Outcome::Failed(cause) }
+}
+
+/// The reason that staff see for a class of errors.
+pub(super) const fn delivery_reason(class: ErrorClass) -> DeliveryReason {
+    match class {
+        ErrorClass::RateLimited => DeliveryReason::RateLimited,
+        ErrorClass::Transient => DeliveryReason::Unavailable,
+        ErrorClass::UnknownOutcome => DeliveryReason::Timeout,
+        ErrorClass::AuthExpired | ErrorClass::ConfigError => DeliveryReason::Credentials,
+        ErrorClass::WindowClosed => DeliveryReason::ReplyWindowClosed,
+        ErrorClass::QuotaExceeded => DeliveryReason::QuotaExceeded,
+        ErrorClass::RecipientUnreachable => DeliveryReason::Unreachable,
+        ErrorClass::OptedOut => DeliveryReason::OptedOut,
+        ErrorClass::ContentRejected | ErrorClass::Unexpected => DeliveryReason::Rejected,
+    }
+}

@@ -1,0 +1,182 @@
+//! Files from customers: the download, the hosts that it may reach, and the service's file rules.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Redirect, Response};
+use holdfast::outbound::channels::hosts::{AllowedHosts, Forbidden, PublicResolver, Trust};
+use holdfast_simulator::{Action, Kind};
+use reqwest::dns::Resolve as _;
+use serde_json::{Value, json};
+
+use super::gateway::{APP_SECRET, Mock, PNG, batch, conversations, post, whatsapp_toml};
+use super::support::Harness;
+use crate::support::http::ask;
+use crate::support::wait::until;
+
+/// Waits for the file notice or the failure of a conversation's attachment, counted from 0.
+async fn settled(harness: &Harness, session: &str, index: usize) -> Value {
+    until("the attachment to be settled", || async {
+        let events = harness.events(session).await;
+        let seq =
+            events.iter().filter(|event| event["type"] == "attachment_pending").nth(index)?["seq"].clone();
+        let is_failure = |event: &Value| event["type"] == "attachment_failed" && event["of"] == seq;
+        events.into_iter().find(|event| event["attachment"] == seq || is_failure(event))
+    })
+    .await
+}
+
+/// The link of a file notice, and the media type and bytes that it serves.
+async fn stored(harness: &Harness, session: &str, notice: &Value) -> (Value, String, Vec<u8>) {
+    let link =
+        harness.staff("GET", &format!("/v1/sessions/{session}/files/{}", notice["seq"])).send().await.good();
+    let url = format!("{}{}", harness.node.staff(), link["url"].as_str().expect("a URL"));
+    let (_, headers, bytes) = ask("GET", &url).raw().await;
+    (link, headers["content-type"].to_str().expect("a media type").to_owned(), bytes)
+}
+
+/// A WhatsApp API at which the media id `NAME` stands for the URL that `locate` returns.
+async fn media_api(
+    locate: impl Fn(&str, &str) -> String + Clone + Send + Sync + 'static,
+    serve: impl Fn(&str) -> Response + Clone + Send + Sync + 'static,
+) -> Mock {
+    Mock::start(move |own, request| match request.path.trim_start_matches('/').split_once('/') {
+        Some(("files", name)) => serve(name),
+        Some(_) => json!({"messages": [{"id": "wamid.out"}]}).to_string().into_response(),
+        None => json!({"url": locate(own, &request.path[1..])}).to_string().into_response(),
+    })
+    .await
+}
+
+async fn send_images(harness: &Harness, ids: &[&str]) -> String {
+    let image = |id| json!({"from": "12025550101", "id": format!("wamid.{id}"), "type": "image", "image": {"id": id}});
+    post(harness, "wa", &batch(&[("wa", ids.iter().map(image).collect())])).await.good();
+    conversations(harness, 1).await.remove(0)
+}
+
+#[tokio::test]
+async fn voice_notes_and_stickers_pass_the_default_rules_and_a_program_does_not() {
+    let harness = Harness::start(&[Kind::WhatsApp]).await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    phone.send(Action::Voice).await;
+    let session = harness.session(&phone).await;
+    let (link, mime, bytes) = stored(&harness, &session, &settled(&harness, &session, 0).await).await;
+    assert_eq!(
+        (&link["playable"], &link["shown"], mime.as_str()),
+        (&json!(true), &json!(false), "audio/ogg")
+    );
+    assert!(bytes.starts_with(b"OggS") && link["name"].as_str().is_some_and(|name| name.ends_with(".ogg")));
+
+    let sticker = b"RIFF\x1a\0\0\0WEBPVP8L\x0d\0\0\0";
+    phone.send(Action::file("sticker.webp", "image/webp", sticker)).await;
+    let (link, _, bytes) = stored(&harness, &session, &settled(&harness, &session, 1).await).await;
+    assert_eq!((&link["playable"], &link["shown"], &bytes[..]), (&json!(false), &json!(true), &sticker[..]));
+
+    phone.send(Action::file("invoice.pdf", "application/pdf", b"MZ\x90\0\x03\0\0\0")).await;
+    assert_eq!(settled(&harness, &session, 2).await["why"], "type");
+    harness.received(&phone, |message| message.text.contains("could not accept your file")).await;
+    assert!(phone.received().iter().all(|message| message.file.is_none()), "no file is sent back");
+}
+
+#[tokio::test]
+async fn the_size_limit_and_the_scanner_of_the_service_apply() {
+    let rules = "files = { largest = \"1KiB\", scan = \"must\" }";
+    let harness = Harness::builder(&[Kind::Telegram]).service_keys(rules).start().await;
+    let phone = harness.phone(Kind::Telegram, 1);
+    phone.send(Action::file("small.png", "image/png", PNG)).await;
+    phone.send(Action::file("large.png", "image/png", &[PNG, &[0; 2_000]].concat())).await;
+    let session = harness.session(&phone).await;
+    assert_eq!(settled(&harness, &session, 1).await["why"], "too_large");
+    let was_scanned =
+        || std::future::ready(harness.node.log().contains("scanner is unavailable").then_some(()));
+    until("the scanner to be missed", was_scanned).await;
+    assert!(harness.events(&session).await.iter().all(|event| event["attachment"].is_null()));
+}
+
+#[tokio::test]
+async fn downloads_reach_only_the_configured_hosts() {
+    let allowed = Mock::start(|_, _| PNG.into_response()).await;
+    let foreign = Mock::start(|_, _| PNG.into_response()).await;
+    let (allowed_url, foreign_url) = (allowed.url.clone(), foreign.url.clone());
+    let direct = foreign_url.clone();
+    let api = media_api(
+        move |own, id| if id == "direct" { direct.clone() } else { format!("{own}/files/{id}") },
+        move |name| match name {
+            "allowed" => Redirect::temporary(&allowed_url).into_response(),
+            "foreign" => Redirect::temporary(&foreign_url).into_response(),
+            _ => Redirect::temporary("/files/endless").into_response(),
+        },
+    );
+    let api = api.await;
+    let table = format!("{}media_hosts = [\"{}\"]", whatsapp_toml("wa", APP_SECRET, &api), allowed.host());
+    let harness = Harness::builder(&[]).tables(&table).start().await;
+    let session = send_images(&harness, &["allowed", "direct", "foreign", "endless"]).await;
+    assert_eq!(stored(&harness, &session, &settled(&harness, &session, 0).await).await.2, PNG);
+    for index in 1..4 {
+        assert_eq!(settled(&harness, &session, index).await["why"], "unavailable");
+    }
+    let authorized = |mock: &Mock, path: &str| -> Vec<bool> {
+        let requests = mock.requests().into_iter().filter(|request| request.path == path);
+        requests.map(|request| request.headers.contains_key("authorization")).collect()
+    };
+    assert_eq!(authorized(&api, "/files/endless"), [true; 4]);
+    assert_eq!(authorized(&allowed, "/"), [false]);
+    assert!(foreign.requests().is_empty());
+    let (log, events) = (harness.node.log(), json!(harness.events(&session).await).to_string());
+    assert!(log.contains("media_hosts") && !log.contains(foreign.host()) && !events.contains(foreign.host()));
+}
+
+#[tokio::test]
+async fn a_download_is_retried_and_resumed_after_a_crash() {
+    let is_up = Arc::new(AtomicBool::new(false));
+    let serves = is_up.clone();
+    let serve = move |_: &str| match serves.load(Ordering::SeqCst) {
+        true => PNG.into_response(),
+        false => StatusCode::SERVICE_UNAVAILABLE.into_response(),
+    };
+    let api = media_api(|own, id| format!("{own}/files/{id}"), serve).await;
+    let mut harness = Harness::builder(&[]).tables(&whatsapp_toml("wa", APP_SECRET, &api)).start().await;
+    let session = send_images(&harness, &["photo"]).await;
+    let attempts = || api.requests().iter().filter(|request| request.path == "/files/photo").count();
+    until("a second attempt", || std::future::ready((attempts() >= 2).then_some(()))).await;
+    harness.node.kill();
+    is_up.store(true, Ordering::SeqCst);
+    harness.node.start_again().await;
+    let (link, _, bytes) = stored(&harness, &session, &settled(&harness, &session, 0).await).await;
+    assert_eq!((&link["name"], &bytes[..]), (&json!("image.png"), PNG));
+}
+
+#[tokio::test]
+async fn private_addresses_need_an_exact_entry() {
+    let entries = ["*.cdn.example", "files.example:8080", "10.0.0.1", "*.0.0.2"].map(String::from);
+    let configured = AllowedHosts::new("https://api.example/v1", Some(&entries), &["default.example"]);
+    let check = |hosts: &AllowedHosts, url: &str| hosts.check(&url.parse().expect("a URL"));
+    for (url, expected) in [
+        ("https://api.example/other", Ok(Trust::Configured)),
+        ("http://files.example:8080/a", Ok(Trust::Configured)),
+        ("http://10.0.0.1/a", Ok(Trust::Configured)),
+        ("https://A.b.CDN.example/a", Ok(Trust::PublicOnly)),
+        ("http://a.cdn.example/a", Err(Forbidden::Unencrypted)),
+        ("https://10.0.0.2/a", Err(Forbidden::Private)),
+        ("https://0x7f000002/a", Err(Forbidden::Private)),
+        ("http://api.example/a", Err(Forbidden::Host)),
+        ("https://files.example/a", Err(Forbidden::Host)),
+        ("https://a.cdn.example:8443/a", Err(Forbidden::Host)),
+        ("https://notcdn.example/a", Err(Forbidden::Host)),
+        ("https://a.cdn.example.other.example/a", Err(Forbidden::Host)),
+        ("https://default.example/a", Err(Forbidden::Host)),
+        ("https://user@a.cdn.example/a", Err(Forbidden::Invalid)),
+        ("ftp://a.cdn.example/a", Err(Forbidden::Invalid)),
+    ] {
+        assert_eq!(check(&configured, url), expected, "{url}");
+    }
+    let private =
+        ["169.254.0.1", "100.64.0.1", "0.0.0.0", "[::1]", "[fd00::1]", "[::ffff:a00:1]", "[64:ff9b::a00:1]"];
+    let defaults = AllowedHosts::new("https://api.example", None, &private);
+    for host in private {
+        assert_eq!(check(&defaults, &format!("https://{host}/")), Err(Forbidden::Private), "{host}");
+    }
+    let resolved = PublicResolver.resolve("localhost".parse().expect("a name")).await;
+    assert!(resolved.is_err_and(|error| error.is::<Forbidden>()));
+}

@@ -1,0 +1,307 @@
+//! The webhook route, on nodes and through edges, and how replies reach a provider.
+#![expect(clippy::disallowed_methods, reason = "the mock servers run as tasks of the test")]
+
+use std::future::ready;
+use std::sync::Arc;
+
+use aws_lc_rs::hmac;
+use axum::Router;
+use axum::body::{Body, Bytes};
+use axum::extract::Request;
+use axum::http::{HeaderMap, StatusCode, Uri};
+use axum::response::{IntoResponse, Response};
+use holdfast::edge::auth::creations::Bounds;
+use holdfast::edge::auth::token::Signer;
+use holdfast::edge::files::relay::{FileRelay, NotRelayed};
+use holdfast::edge::http::address::Proxies;
+use holdfast::edge::{self, ApiState};
+use holdfast::runtime::Real;
+use holdfast::shard::LocalSettings;
+use holdfast::shard::api::outbound::NoOutbound;
+use holdfast::shard::api::{StaffRouter, Wait};
+use holdfast::shard::fence::CheckPace;
+use holdfast::store::rows::embedded;
+use holdfast_simulator::{Action, Fault, Kind};
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use tower::ServiceExt as _;
+
+use super::support::{Harness, SERVICE};
+use crate::support::http::{Answer, ask};
+use crate::support::node::center;
+use crate::support::wait::until;
+
+pub const APP_SECRET: &str = "an-app-secret-of-the-tests";
+pub const PNG: &[u8] = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR";
+
+/// A request that a mock received.
+#[derive(Clone)]
+pub struct Received {
+    pub path: String,
+    pub headers: HeaderMap,
+    pub body: Bytes,
+}
+
+/// A loopback server that records its requests.
+pub struct Mock {
+    pub url: String,
+    received: Arc<Mutex<Vec<Received>>>,
+}
+
+impl Mock {
+    /// `respond` also gets the mock's own URL.
+    pub async fn start(
+        respond: impl Fn(&str, &Received) -> Response + Clone + Send + Sync + 'static,
+    ) -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let url = format!("http://{}", listener.local_addr().expect("an address"));
+        let received = Arc::new(Mutex::new(Vec::new()));
+        let (log, own) = (received.clone(), url.clone());
+        let handler = move |uri: Uri, headers: HeaderMap, body: Bytes| {
+            let request = Received { path: uri.path().to_owned(), headers, body };
+            log.lock().push(request.clone());
+            ready(respond(&own, &request))
+        };
+        tokio::spawn(axum::serve(listener, Router::new().fallback(handler)).into_future());
+        Self { url, received }
+    }
+
+    pub fn host(&self) -> &str {
+        self.url.trim_start_matches("http://")
+    }
+
+    pub fn requests(&self) -> Vec<Received> {
+        self.received.lock().clone()
+    }
+}
+
+/// A WhatsApp API that accepts every message.
+pub async fn accepting_api() -> Mock {
+    Mock::start(|_, _| json!({"messages": [{"id": "wamid.out"}]}).to_string().into_response()).await
+}
+
+/// A WhatsApp channel whose phone number id is its name.
+pub fn whatsapp_toml(name: &str, secret: &str, api: &Mock) -> String {
+    format!(
+        "[channel.{name}]\nkind = \"whatsapp\"\nservice = \"{SERVICE}\"\nbusiness_account_id = \"1\"\n\
+         phone_number_id = \"{name}\"\ntoken = \"a-token\"\napp_secret = \"{secret}\"\napi_url = \"{}\"\n",
+        api.url
+    )
+}
+
+/// A WhatsApp text whose id is its text.
+pub fn text(from: &str, text: &str) -> Value {
+    json!({"from": from, "id": format!("wamid.{text}"), "type": "text", "text": {"body": text}})
+}
+
+/// A WhatsApp webhook with messages for each phone number id.
+pub fn batch(changes: &[(&str, Vec<Value>)]) -> String {
+    let change = |(number, messages): &(&str, Vec<Value>)| json!({"field": "messages", "value": {"metadata": {"phone_number_id": number}, "messages": messages}});
+    let changes: Vec<Value> = changes.iter().map(change).collect();
+    json!({"object": "whatsapp_business_account", "entry": [{"id": "1", "changes": changes}]}).to_string()
+}
+
+pub fn signature(body: &[u8]) -> String {
+    let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, APP_SECRET.as_bytes()), body);
+    tag.as_ref().iter().fold("sha256=".to_owned(), |text, byte| format!("{text}{byte:02x}"))
+}
+
+/// Posts a signed WhatsApp webhook.
+pub async fn post(harness: &Harness, channel: &str, body: &str) -> Answer {
+    let request = ask("POST", &format!("{}/channels/{channel}", harness.node.public()));
+    request.header("x-hub-signature-256", &signature(body.as_bytes())).text(body).send().await
+}
+
+/// Waits for this many conversations, and returns their ids.
+pub async fn conversations(harness: &Harness, count: usize) -> Vec<String> {
+    until("the conversations", || async {
+        let list = harness.staff("GET", "/v1/records").send().await.good();
+        let ids = list["records"].as_array()?.iter().filter_map(|record| record["session"].as_str());
+        Some(ids.map(str::to_owned).collect::<Vec<_>>()).filter(|ids| ids.len() == count)
+    })
+    .await
+}
+
+/// The texts that came from a channel, by conversation, sorted.
+pub async fn inbound_texts(harness: &Harness, count: usize) -> Vec<Vec<String>> {
+    let mut all = Vec::new();
+    for session in conversations(harness, count).await {
+        let events = harness.events(&session).await;
+        let texts = events.iter().filter_map(|event| event["text"].as_str());
+        all.push(texts.filter(|text| text.starts_with("in-")).map(str::to_owned).collect());
+    }
+    all.sort();
+    all
+}
+
+/// Whether `/metrics` has a line with this value and all these parts.
+pub async fn has_metric(harness: &Harness, parts: &[&str], value: u32) -> bool {
+    let page = harness.node.admin("GET", "/metrics").send().await.text;
+    page.lines()
+        .any(|line| parts.iter().all(|part| line.contains(part)) && line.ends_with(&format!(" {value}")))
+}
+
+#[tokio::test]
+async fn bad_requests_are_rejected_and_store_nothing() {
+    let harness = Harness::start(&[Kind::WhatsApp]).await;
+    let (phone, public) = (harness.phone(Kind::WhatsApp, 1), harness.node.public());
+    assert_eq!(harness.simulator.post(&phone.webhook(Action::text("in-forged")).forged()).await, Some(403));
+    let url = format!("{public}/channels/whatsapp");
+    for (request, expected) in [
+        (ask("POST", &url).text("{}"), (403, "signature_bad")),
+        (
+            ask("GET", &format!("{url}?hub.mode=subscribe&hub.challenge=1&hub.verify_token=x")),
+            (403, "signature_bad"),
+        ),
+        (ask("POST", &url).text("x".repeat((3 << 20) + 1)), (413, "too_large")),
+        (ask("POST", &format!("{public}/channels/other")).text("{}"), (404, "no_channel")),
+        (ask("PUT", &url), (405, "wrong_method")),
+        (ask("POST", &format!("{}/channels/whatsapp", harness.node.staff())), (404, "not_found")),
+    ] {
+        let answer = request.send().await;
+        assert_eq!((answer.status, answer.code().as_str()), expected);
+    }
+    phone.text("in-real").await;
+    assert_eq!(inbound_texts(&harness, 1).await, [["in-real"]]);
+    assert!(has_metric(&harness, &["holdfast_channel_requests_total", "signature_bad"], 3).await);
+    assert!(has_metric(&harness, &["holdfast_channel_requests_total", "too_large"], 1).await);
+}
+
+#[tokio::test]
+async fn a_batch_is_assigned_by_account_and_keeps_each_customers_order() {
+    let api = accepting_api().await;
+    let channels = [("one", APP_SECRET), ("two", APP_SECRET), ("foreign", "another-app-secret")];
+    let tables = channels.map(|(name, secret)| whatsapp_toml(name, secret, &api)).join("\n");
+    let harness = Harness::builder(&[]).tables(&tables).start().await;
+    let (ana, ben) = ("12025550101", "12025550102");
+    let body = batch(&[
+        ("one", vec![text(ana, "in-a1"), text(ben, "in-b1"), text(ana, "in-a2"), text(ana, "in-a3")]),
+        ("two", vec![text(ana, "in-c1")]),
+        ("foreign", vec![text(ana, "in-foreign")]),
+        ("unknown", vec![text(ana, "in-unknown")]),
+    ]);
+    for _ in 0..2 {
+        assert_eq!(post(&harness, "one", &body).await.status, 200);
+    }
+    assert_eq!(
+        inbound_texts(&harness, 3).await,
+        [vec!["in-a1", "in-a2", "in-a3"], vec!["in-b1"], vec!["in-c1"]]
+    );
+    assert!(has_metric(&harness, &["holdfast_channel_inbound_events_total", "\"one\"", "ignored"], 4).await);
+    assert!(has_metric(&harness, &["holdfast_channel_inbound_events_total", "\"two\"", "stored"], 1).await);
+    assert_eq!(post(&harness, "one", "not JSON").await.status, 200, "authentic content is never an error");
+}
+
+#[tokio::test]
+async fn a_file_is_uploaded_if_the_channel_carries_it_and_is_otherwise_a_link() {
+    let harness = Harness::start(&[Kind::WhatsApp, Kind::Twilio]).await;
+    let document = [b"%PDF-1.7\n".as_slice(), &[b'x'; 300_000]].concat();
+    for kind in [Kind::WhatsApp, Kind::Twilio] {
+        let phone = harness.phone(kind, 1);
+        phone.text("Send me the invoice").await;
+        let path = format!("/v1/sessions/{}/files?id=f&name=invoice.pdf", harness.session(&phone).await);
+        harness.staff("POST", &path).text_body(document.clone()).send().await.good();
+        let message =
+            harness.received(&phone, |it| it.file.is_some() || it.text.contains("/v1/files/")).await;
+        assert_eq!(message.file.is_some(), kind == Kind::WhatsApp);
+        let content = match message.file {
+            Some(file) => file.data.to_vec(),
+            None => {
+                let link = message.text.split_whitespace().find(|word| word.contains("/v1/files/"));
+                let path =
+                    link.and_then(|link| link.strip_prefix(harness.simulator.url())).expect("a public link");
+                ask("GET", &format!("{}{path}", harness.node.public())).raw().await.2
+            }
+        };
+        assert!(content == document, "{kind:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_rejected_renewable_token_is_replaced_within_the_attempt() {
+    let harness = Harness::start(&[Kind::WeChat]).await;
+    let phone = harness.phone(Kind::WeChat, 1);
+    harness.simulator.inject(Kind::WeChat, Fault::ExpiredToken, 1);
+    phone.text("Hello").await;
+    let session = harness.session(&phone).await;
+    harness.reply(&session, "Welcome").await;
+    harness.received(&phone, |message| message.text.contains("Welcome")).await;
+    assert!(!harness.events(&session).await.iter().any(|event| event["outcome"] == "retrying"));
+}
+
+#[tokio::test]
+async fn a_request_that_was_never_written_is_retried_and_an_unanswered_one_is_unknown() {
+    // A port that is reserved, but on which nobody listens.
+    let socket = tokio::net::TcpSocket::new_v4().expect("a socket");
+    socket.bind(([127, 0, 0, 1], 0).into()).expect("a port");
+    let url = format!("http://{}", socket.local_addr().expect("an address"));
+    let table = whatsapp_toml("down", APP_SECRET, &Mock { url, received: Arc::default() });
+    let harness = Harness::builder(&[Kind::Telegram]).tables(&table).start().await;
+    let first_outcome = async |session: &str| {
+        harness.reply(session, "Welcome").await;
+        harness.event(session, |event| event["type"] == "delivery_recorded").await["outcome"].clone()
+    };
+    post(&harness, "down", &batch(&[("down", vec![text("12025550101", "in-1")])])).await.good();
+    assert_eq!(first_outcome(&conversations(&harness, 1).await[0]).await, "retrying");
+    harness.simulator.inject(Kind::Telegram, Fault::Disconnect, 1);
+    let phone = harness.phone(Kind::Telegram, 1);
+    phone.text("Hello").await;
+    assert_eq!(first_outcome(&harness.session(&phone).await).await, "unknown");
+}
+
+/// The routes that a node serves to edges, or none while no node is reachable.
+struct Tunnel(Arc<Mutex<Option<Router>>>);
+
+impl FileRelay for Tunnel {
+    fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>> {
+        let node = self.0.lock().clone();
+        Box::pin(async move {
+            node.ok_or(NotRelayed::NoNode)?.oneshot(request).await.map_err(|never| match never {})
+        })
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_edge_passes_webhooks_to_a_node() {
+    let (directory, runtime, api) =
+        (tempfile::tempdir().expect("a directory"), Real::start(), accepting_api().await);
+    let rows = embedded::open(embedded::Options::new(directory.path())).expect("a store");
+    let options = holdfast::shard::Options { shards: 4, fence_checks: CheckPace::default() };
+    let shards = holdfast::shard::start_reaching(
+        runtime.clone(),
+        rows.clone(),
+        options,
+        Arc::new(NoOutbound),
+        LocalSettings::default(),
+    );
+    let shards = shards.await.expect("shards");
+    let router: Arc<dyn StaffRouter> = shards.router.clone();
+    let tables = format!(
+        "[service.{SERVICE}]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n[messaging]\npublic_url = \"{}\"",
+        api.url
+    );
+    let text_of_center = [center(), tables, whatsapp_toml("wa", APP_SECRET, &api)].join("\n");
+    router.apply_center(0, text_of_center).await.expect("applied");
+    let [node, edge] = [(); 2].map(|()| {
+        let limits = (Bounds { per_address: 0, per_node: 0 }, Proxies::new(Vec::new()));
+        let signer = Signer::new(&router.secret());
+        ApiState::new((router.clone(), signer), runtime.clone(), Arc::new(drop), limits, None)
+    });
+    edge::channels::start(&node, router.clone(), rows);
+    let tunnel = Arc::new(Mutex::new(None));
+    edge.file_relay.get_or_init(|| Box::new(Tunnel(tunnel.clone())));
+    let (public, body) = (edge::public(edge), batch(&[("wa", vec![text("12025550101", "in-1")])]));
+    let status = async |signed: &str| {
+        let request =
+            Request::post("/channels/wa").header("x-hub-signature-256", signature(signed.as_bytes()));
+        let request = request.body(Body::from(body.clone())).expect("a request");
+        public.clone().oneshot(request).await.expect("a response").status()
+    };
+    let open = async || router.open_conversation("wa", &["12025550101".to_owned()]).await.expect("a lookup");
+    assert_eq!(status(&body).await, StatusCode::SERVICE_UNAVAILABLE);
+    *tunnel.lock() = Some(edge::files_of_edges(node));
+    assert_eq!((status("another body").await, open().await), (StatusCode::FORBIDDEN, None));
+    assert_eq!(status(&body).await, StatusCode::OK);
+    assert!(open().await.is_some());
+}

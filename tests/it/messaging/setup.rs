@@ -1,0 +1,136 @@
+//! `holdfast channel try`, and the status of channels.
+
+use std::process::Stdio;
+
+use axum::http::StatusCode;
+use axum::response::IntoResponse;
+use holdfast_simulator::Kind;
+use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, BufReader};
+
+use super::gateway::{APP_SECRET, Mock, batch, conversations, has_metric, post, text, whatsapp_toml};
+use super::support::Harness;
+use crate::support::Agent;
+use crate::support::http::ask;
+use crate::support::node::{KEY, center, holdfast};
+use crate::support::wait::until;
+
+/// Runs the command, and sends the phrase that it asks for. Returns its output, and whether it succeeded.
+async fn try_channel(harness: &Harness, kind: Kind, options: &[&str]) -> (String, bool) {
+    let mut command = tokio::process::Command::from(holdfast());
+    command.args(["channel", "try", kind.name(), "--wait", "20"]).args(options);
+    command.env("HOLDFAST_OPS_URL", harness.node.ops()).env("HOLDFAST_KEY", KEY);
+    let mut child = command.stdout(Stdio::piped()).kill_on_drop(true).spawn().expect("the binary runs");
+    let (mut lines, mut output) =
+        (BufReader::new(child.stdout.take().expect("a pipe")).lines(), String::new());
+    while let Some(line) = lines.next_line().await.expect("text") {
+        if let Some((_, phrase)) = line.split_once("seconds: ") {
+            harness.phone(kind, 2).text("A real customer").await;
+            harness.phone(kind, 1).text(&phrase.replace("hold", "Hold")).await;
+        }
+        output += &format!("{line}\n");
+    }
+    (output, child.wait().await.expect("it ends").success())
+}
+
+#[tokio::test]
+async fn the_command_prints_the_settings_and_exchanges_a_message() {
+    let harness = Harness::start(&[Kind::WhatsApp, Kind::Telegram]).await;
+    let (output, succeeded) = try_channel(&harness, Kind::WhatsApp, &[]).await;
+    assert!(succeeded && output.contains("The provider reported the reply as"), "{output}");
+    let value =
+        |label: &str| output.lines().find_map(|line| line.trim().strip_prefix(label)).expect(label).trim();
+    assert_eq!(value("Webhook URL:"), format!("{}/channels/whatsapp", harness.simulator.url()));
+    assert!(value("Subscribe to:").contains("user_id_update"));
+    let query = format!("hub.mode=subscribe&hub.challenge=42&hub.verify_token={}", value("Verify token:"));
+    assert_eq!(
+        ask("GET", &format!("{}/channels/whatsapp?{query}", harness.node.public())).send().await.text,
+        "42"
+    );
+    let replies = |number| {
+        let received = harness.phone(Kind::WhatsApp, number).received();
+        received.iter().filter(|message| message.text.contains("your test message")).count()
+    };
+    assert_eq!((replies(1), replies(2)), (1, 0));
+
+    let start = output.find("# Approved templates").zip(output.find("\nSend this message"));
+    let templates = start.map(|(start, end)| &output[start..end]).expect("templates");
+    let active = harness.node.admin("GET", "/v1/config").send().await;
+    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    request.text(format!("{}\n{templates}", active.text)).send().await.good();
+    assert!(status(&harness, "whatsapp").await["templates"][0]["key"].is_string());
+
+    let (output, succeeded) = try_channel(&harness, Kind::Telegram, &["--register"]).await;
+    assert!(
+        succeeded && output.contains("is registered") && output.contains("sends no receipts"),
+        "{output}"
+    );
+}
+
+async fn status(harness: &Harness, name: &str) -> Value {
+    let list = harness.staff("GET", "/v1/channels").send().await.good();
+    list["channels"]
+        .as_array()
+        .and_then(|all| all.iter().find(|it| it["name"] == name))
+        .expect("listed")
+        .clone()
+}
+
+#[tokio::test]
+async fn rejected_and_expiring_credentials_are_reported_with_their_fix() {
+    let expired = json!({"error": {"code": 190, "message": "a-token has expired"}}).to_string();
+    let api = Mock::start(move |_, _| (StatusCode::UNAUTHORIZED, expired.clone()).into_response()).await;
+    let table = whatsapp_toml("wa", APP_SECRET, &api) + "token_expires = \"2020-01-01\"";
+    let harness = Harness::builder(&[]).tables(&table).start().await;
+    let output = harness.node.command_line(&["channel", "try", "wa"]).await;
+    let printed = String::from_utf8_lossy(&output.stdout);
+    assert_eq!((output.status.code(), printed.matches("Fix: ").count()), (Some(1), 2), "{printed}");
+    assert!(
+        printed.contains("190") && printed.contains("2020-01-01") && !printed.contains("a-token"),
+        "{printed}"
+    );
+    let output = harness.node.command_line(&["channel", "try", "whatsapp"]).await;
+    assert!(String::from_utf8_lossy(&output.stderr).contains("configured: wa"));
+
+    assert_eq!(status(&harness, "wa").await["status"], "credentials_expiring");
+    assert!(has_metric(&harness, &["holdfast_delivery_failing", "credentials_expiring"], 1).await);
+    post(&harness, "wa", &batch(&[("wa", vec![text("12025550101", "in-1")])])).await.good();
+    harness.reply(&conversations(&harness, 1).await[0], "Welcome").await;
+    let rejected = until("the status to change", || async {
+        let status = status(&harness, "wa").await;
+        (status["status"] == "credentials_rejected" && status["last_received_at"].is_string())
+            .then_some(status)
+    });
+    let rejected = rejected.await;
+    assert!(rejected["last_error"]["fix"].is_string() && rejected["last_sent_at"].is_null(), "{rejected}");
+    let gauge = ["holdfast_delivery_failing", "credentials_rejected"];
+    until("the gauge", || async { has_metric(&harness, &gauge, 1).await.then_some(()) }).await;
+}
+
+#[tokio::test]
+async fn staff_see_the_channels_of_their_units_and_only_admins_try_them() {
+    let api = Mock::start(|_, _| StatusCode::OK.into_response()).await;
+    let other = "[unit.other]\n[queue.other]\nunit = \"other\"\n\
+                 [service.other]\nunit = \"other\"\nqueue = \"other\"\nasync = true\n";
+    let password = center().lines().find(|line| line.starts_with("password")).expect("a hash").to_owned();
+    let supervisor = format!("[agent.sam]\nunits = [\"demo\"]\nroles = [\"supervisor\"]\n{password}\n");
+    let channel = whatsapp_toml("foreign", APP_SECRET, &api).replace("\"inbox\"", "\"other\"");
+    let harness = Harness::builder(&[Kind::Telegram]).tables(other).tables(&channel).tables(&supervisor);
+    let harness = harness.start().await;
+    for name in ["ann", "sam"] {
+        let agent = Agent::sign_in(&harness.node, name).await;
+        let list = agent.ask("GET", "/v1/channels").send().await.good();
+        let [channel] = &list["channels"].as_array().expect("channels")[..] else { panic!("{name}: {list}") };
+        assert_eq!((&channel["name"], &channel["status"]), (&json!("telegram"), &json!("ok")));
+        assert!(channel["webhook_url"].is_null());
+        for route in ["check", "test"] {
+            let request = ask("POST", &format!("{}/channels/telegram/{route}", harness.node.ops()));
+            assert_eq!(request.bearer(&agent.token).json(&json!({})).send().await.status, 403);
+        }
+    }
+    assert!(status(&harness, "foreign").await["webhook_url"].is_string());
+    let admin = Agent::sign_in(&harness.node, "sue").await.ask("GET", "/v1/channels").send().await.good();
+    assert_eq!(admin["channels"].as_array().map(Vec::len), Some(2));
+    assert_eq!(ask("GET", &format!("{}/v1/channels", harness.node.staff())).send().await.status, 401);
+    assert_eq!(ask("GET", &format!("{}/v1/channels", harness.node.public())).send().await.status, 404);
+}
