@@ -9,6 +9,7 @@ import asynchronous
 import capacity
 import collaboration
 import contacts
+import delivery
 import notifications
 import sending
 from channel_status import channel_status
@@ -189,6 +190,7 @@ class Documents(unittest.TestCase):
         with node(all_documents) as listeners:
             replay(listeners)
         capacity.tour(all_documents)
+        delivery.tour(all_documents)
         # A port that refuses connections stands for an identity provider that is unavailable.
         provider = self.enterContext(socket.socket())
         provider.bind(("127.0.0.1", 0))

@@ -11,3 +11,4 @@ mod sending;
 mod setup;
 mod sharing;
 mod support;
+mod webhooks;

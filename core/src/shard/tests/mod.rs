@@ -1,6 +1,7 @@
 //! Tests of the shards through their router, on a store in memory that is killed and loses power, under a clock that the
 //! test moves. Each life of a node is one runtime; when it is dropped, nothing of that life goes on.
 
+mod delivery;
 mod inbound;
 mod late;
 mod level;

@@ -1,1 +1,236 @@
-//! Tests of delivery targets and their progress.
+//! Tests of delivery targets and their progress. `shard/tests/delivery` covers sending.
+
+use super::super::play::{Play, birth, replay};
+use crate::center::{Source, parse};
+use crate::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, Correlation,
+    DeliveryOutcome, DeliveryRecorded, EventKind, Park, ReceiptStatus, SessionInit, TargetId,
+};
+use crate::session::input::Act;
+use crate::session::{Effect, Phase};
+use crate::store::codec::{decode_session, encode_session};
+use crate::types::{Seq, Time};
+
+const TABLES: &str = r#"
+[unit.main]
+title = "Main"
+[queue.support]
+unit = "main"
+[service.chat]
+unit = "main"
+queue = "support"
+[service.other]
+unit = "main"
+queue = "support"
+[messaging]
+public_url = "https://chat.example.com"
+[channel.bot]
+kind = "telegram"
+service = "chat"
+token = "1:key"
+[webhook.crm]
+url = "https://crm.example.com"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+events = ["message"]
+[webhook.foreign]
+url = "https://crm.example.com"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+events = ["message"]
+services = ["other"]
+"#;
+const HOUR: u64 = 3_600_000;
+
+fn configured() -> Play {
+    let center = parse(&[Source { name: "center.toml", text: TABLES }]).unwrap();
+    let mut play = Play::new();
+    (play.center.level, play.center.channels, play.center.webhooks) = (3, center.channels, center.webhooks);
+    play
+}
+
+fn receive(play: &mut Play, kind: ChannelEventKind) {
+    let origin = ChannelOrigin { name: "bot".into(), address: "77".into(), ..ChannelOrigin::default() };
+    let birth = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() }));
+    let event = ChannelEvent { address: "77".into(), birth, ..ChannelEvent::new("bot", kind) };
+    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+}
+
+/// A conversation on the channel, which eve serves. It has no webhook.
+fn on_channel() -> Play {
+    let mut play = configured();
+    play.center.webhooks.clear();
+    play.service.asynchronous.enabled = true;
+    receive(
+        &mut play,
+        ChannelEventKind::Message(ChannelMessage { text: "Hi".into(), ..ChannelMessage::default() }),
+    );
+    play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
+    play
+}
+
+fn say(play: &mut Play, text: &str) -> Seq {
+    play.script(&format!("+1s eve says {text}"));
+    play.session.seq()
+}
+
+fn record(play: &mut Play, seq: Seq, outcome: DeliveryOutcome) {
+    play.ask(Actor::System, Act::RecordDelivery(DeliveryRecorded::new(TargetId(1), seq, outcome)));
+}
+
+/// Submits a receipt, and returns the message and status of the event that it causes.
+fn receipt(
+    play: &mut Play,
+    status: ReceiptStatus,
+    subject: Result<Seq, Time>,
+) -> Option<(Seq, ReceiptStatus)> {
+    let (correlation, watermark) = (subject.ok().map(|seq| Correlation { seq, part: 0 }), subject.err());
+    let before = play.events.len();
+    let receipt = ChannelReceipt { status, of: None, correlation, watermark, reason: None, code: None };
+    receive(play, ChannelEventKind::Receipt(receipt));
+    play.events[before..].iter().find_map(|event| {
+        let EventKind::DeliveryStatus(status) = &event.what else { return None };
+        Some((status.seq, status.status))
+    })
+}
+
+fn assert_restorable(play: &Play) {
+    let mut bytes = Vec::new();
+    encode_session(&play.session, &mut bytes);
+    assert_eq!(decode_session(&bytes).unwrap(), play.session);
+    assert_eq!(replay(&play.events), play.session);
+}
+
+#[test]
+fn a_channel_receives_only_what_its_customer_sees_and_did_not_write() {
+    let mut play = on_channel();
+    play.script("+1s eve tells staff aside\n+1s eve notes later\n+1s eve sets customer.a 1");
+    assert_eq!(play.session.next_send(), None);
+    play.script("+1s eve whispers customer private");
+    let (first, second) = (play.session.seq(), say(&mut play, "public"));
+    record(&mut play, second, DeliveryOutcome::Sent);
+    assert_eq!(play.session.next_send().unwrap().message, first, "a record out of turn changes nothing");
+    record(&mut play, first, DeliveryOutcome::Sent);
+    let target = play.session.channel_target().unwrap();
+    assert_eq!((target.sent_seq, target.pending_seq), (first, second));
+    play.ask(
+        play.by("eve"),
+        Act::RecordDelivery(DeliveryRecorded::new(TargetId(1), second, DeliveryOutcome::Sent)),
+    );
+    assert_eq!(play.session.next_send().unwrap().message, second, "only the worker records");
+    assert_restorable(&play);
+}
+
+#[test]
+fn a_status_only_advances_and_a_watermark_covers_what_was_sent_before_it() {
+    use ReceiptStatus::{Delivered, Failed, Read, Sent};
+    let mut play = on_channel();
+    let [(one, _), (two, watermark), (three, _)] = ["one", "two", "three"].map(|text| {
+        let seq = say(&mut play, text);
+        record(&mut play, seq, DeliveryOutcome::Sent);
+        (seq, play.now)
+    });
+    assert_eq!(receipt(&mut play, Sent, Ok(one)), None);
+    assert_eq!(receipt(&mut play, Read, Err(watermark)), Some((two, Read)));
+    for (status, subject) in
+        [(Read, Err(watermark)), (Delivered, Ok(one)), (Read, Ok(one)), (Read, Ok(Seq(1)))]
+    {
+        assert_eq!(receipt(&mut play, status, subject), None);
+    }
+    assert_eq!(receipt(&mut play, Delivered, Ok(three)), Some((three, Delivered)));
+    assert_eq!(receipt(&mut play, Failed, Ok(three)), Some((three, Failed)));
+    assert_eq!(receipt(&mut play, Failed, Ok(three)), None);
+    assert_eq!(play.session.head().undelivered[0].name, "bot");
+    assert_restorable(&play);
+}
+
+#[test]
+fn only_staff_resend_and_only_a_failed_message() {
+    let mut play = on_channel();
+    let (sent, failed) = (say(&mut play, "sent"), say(&mut play, "failed"));
+    record(&mut play, sent, DeliveryOutcome::Sent);
+    record(&mut play, failed, DeliveryOutcome::Failed);
+    let before = play.session.seq();
+    for (who, seq) in [("customer", failed), ("adam", failed), ("eve", sent), ("eve", Seq(1))] {
+        play.ask(play.by(who), Act::Resend { seq });
+        assert_eq!(play.session.seq(), before, "{who} {seq}");
+    }
+    for _ in 0..2 {
+        play.ask(play.by("eve"), Act::Resend { seq: failed });
+    }
+    let next = play.session.next_send().unwrap();
+    assert_eq!((next.message, next.position, play.session.seq()), (failed, before.next(), before.next()));
+    assert_eq!(play.session.head().undelivered, []);
+    assert_restorable(&play);
+}
+
+#[test]
+fn a_failure_marks_a_parked_conversation_as_unread_without_waking_it() {
+    let mut play = on_channel();
+    let seq = say(&mut play, "bye");
+    play.ask(play.by("eve"), Act::Park(Park::default()));
+    let before = play.session.paused().unwrap().clone();
+    record(&mut play, seq, DeliveryOutcome::Failed);
+    let after = play.session.paused().unwrap();
+    assert!(play.session.is_parked() && !before.unread && after.unread && after.seq > before.seq);
+}
+
+#[test]
+fn stopped_waits_for_the_channel() {
+    let mut play = on_channel();
+    let seq = say(&mut play, "bye");
+    play.script("+1s eve concludes solved\n+1s journals answer");
+    assert_eq!(play.session.phase(), Phase::Offline);
+    record(&mut play, seq, DeliveryOutcome::Sent);
+    assert_eq!(play.session.phase(), Phase::Stopped);
+}
+
+#[test]
+fn post_max_fails_the_remaining_deliveries() {
+    let mut play = on_channel();
+    let (one, two) = (say(&mut play, "one"), say(&mut play, "two"));
+    play.script("+1s eve concludes solved\n+1s journals answer");
+    play.pass(play.now.plus(24 * HOUR));
+    let ending = format!(
+        "24:00:05 - target 1 Failed {one}.0 Expired [Staff]\n24:00:05 - target 1 Failed {two}.0 Expired [Staff]\n"
+    );
+    assert!(play.transcript().contains(&ending), "{}", play.transcript());
+    let stopped = play.session.seq();
+    record(&mut play, one, DeliveryOutcome::Sent);
+    assert_eq!((play.session.stopped_seq(), play.session.seq()), (Some(stopped), stopped));
+}
+
+#[test]
+fn the_messages_that_wait_for_a_channel_are_bounded() {
+    let mut play = on_channel();
+    let first = say(&mut play, "first");
+    for _ in 0..1_000 {
+        play.script("+0s crm says more");
+    }
+    let last = play.session.seq();
+    play.pass(play.now);
+    assert!(play.transcript().ends_with(&format!("Failed {last}.0 RateLimited [Staff]\n")));
+    assert_eq!(play.session.next_send().unwrap().message, first);
+}
+
+#[test]
+fn archiving_waits_for_webhooks_whose_records_alone_follow_stopped() {
+    let mut play = configured();
+    play.script("0:00 customer creates hi\n0:01 customer says more");
+    let last = play.session.seq();
+    play.script("0:02 crm tells staff aside\n0:03 customer closes");
+    let targets: Vec<_> =
+        play.session.targets().map(|state| (state.target.name.as_str(), state.pending_seq)).collect();
+    assert_eq!((targets, play.session.phase()), (vec![("crm", last)], Phase::Stopped));
+    assert_eq!(play.session.effects(), []);
+    record(&mut play, last, DeliveryOutcome::Sent);
+    assert_eq!(play.session.effects()[0].what, Effect::Archive);
+    assert!(!play.view("sam").contains("target"), "{}", play.view("sam"));
+    assert_restorable(&play);
+}
+
+#[test]
+fn below_level_3_no_target_is_added() {
+    let mut play = configured();
+    play.center.level = 2;
+    play.script("0:00 customer creates hi");
+    assert!(!play.session.has_had_targets());
+}

@@ -1,6 +1,7 @@
 //! Owners that die, are cut off, hand over and drain while clients talk.
 
 mod contacts;
+mod deliveries;
 
 use std::collections::BTreeMap;
 

@@ -1,0 +1,220 @@
+//! Sending on a channel: parts, retries, unknown outcomes, receipts that overtake, and releases.
+
+use std::time::Duration;
+
+use super::super::life::{Node, accepted, auditor, live, staff};
+use super::{CHANNEL, Call, World, accept, configure, open_on_channel, receive, records};
+use crate::session::event::{DeliveryReason, ReceiptStatus};
+use crate::session::input::Act;
+use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
+use crate::shard::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
+use crate::types::{Audience, Seq, SessionId};
+
+async fn reply(node: &Node, id: SessionId, text: &str) -> u64 {
+    accepted(&node.say(&auditor(), id, (&text.replace(' ', "-"), None, text)).await).0
+}
+
+async fn receipt(node: &Node, session: SessionId, seq: u64, status: ReceiptStatus) {
+    let correlation = Some(CorrelationId { session, seq: Seq(seq), part: 0 });
+    let receipt =
+        InboundReceipt { status, target: None, correlation, watermark: None, reason: None, code: None };
+    receive(&*node.router, 1, &format!("out-{seq}"), InboundKind::Receipt(receipt)).await;
+}
+
+fn message(call: &Call) -> &OutgoingMessage {
+    let Payload::Channel(message) = &call.attempt.payload else { panic!("not for a channel") };
+    message
+}
+
+impl World {
+    /// Waits for this number of records, and describes them. `+` is a part with a successor, `!` a possible
+    /// duplicate.
+    async fn outcomes(&self, (node, id): (&Node, SessionId), count: usize, step: u64) -> Vec<String> {
+        self.until("the records", step, async || records(node, id).await.len() >= count).await;
+        let describe = |record: &crate::session::event::DeliveryRecorded| {
+            let (more, doubt) =
+                (if record.more { "+" } else { "" }, if record.possibly_duplicated { "!" } else { "" });
+            let reason = record.reason.map(|reason| format!(" {reason:?}")).unwrap_or_default();
+            format!("{:?}{more}{doubt}{reason}", record.outcome)
+        };
+        records(node, id).await.iter().map(describe).collect()
+    }
+}
+
+#[test]
+fn parts_are_sent_in_order_with_stable_ids_and_a_permanent_error_lets_the_next_message_proceed() {
+    let world = World::new();
+    let retry = || Outcome::retry(DeliveryReason::Unavailable);
+    world.receiver.respond_first(vec![Outcome::failed(DeliveryReason::Rejected), retry(), retry()]);
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        let (bad, long, last) =
+            (reply(&node, id, "bad").await, reply(&node, id, "a|b").await, reply(&node, id, "c").await);
+        let expected = ["Failed Rejected", "Retrying Unavailable", "Sent+", "Sent", "Sent"];
+        assert_eq!(world.outcomes((&node, id), 5, 200).await, expected);
+        let ids = [(bad, 0), (long, 0), (long, 0), (long, 0), (long, 1), (last, 0)];
+        let sent: Vec<_> = world.receiver.calls().into_iter().map(|call| call.id).collect();
+        assert_eq!(sent, ids.map(|(seq, part)| format!("{id}.{seq}.{part}")));
+    });
+}
+
+#[test]
+fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
+    let world = World::new();
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        let first = reply(&node, id, "first").await;
+        node.serve("ann", id).await;
+        for (name, on) in [("t1", true), ("t2", true), ("t3", false)] {
+            accepted(&node.ask(&staff("ann"), id, (name, None, Act::Typing { on, preview: None })).await);
+        }
+        let quote = Act::Send {
+            text: "again".into(),
+            rich: None,
+            audience: Audience::All,
+            reply_to: Some(Seq(first)),
+        };
+        accepted(&node.ask(&staff("ann"), id, ("quote", None, quote)).await);
+        let calls = world.calls(2, 0).await;
+        let (by_key, by_ann) = (message(&calls[0]), message(&calls[1]));
+        assert!(!by_key.by_agent && by_key.author.is_none() && by_ann.by_agent);
+        assert_eq!(by_ann.author.as_ref().unwrap().nick, "ann");
+        assert_eq!(by_ann.quoted_provider_id, Some(format!("p-{}", calls[0].id)));
+        assert_eq!(
+            (by_ann.address.as_str(), by_ann.last_inbound.provider_id.as_deref()),
+            ("+15550100001", Some("in-1"))
+        );
+        assert_eq!(*world.receiver.typing.lock(), [true, false]);
+    });
+}
+
+#[test]
+fn an_unknown_outcome_is_resolved_by_a_receipt_or_else_sent_again_and_marked() {
+    let world = World::new();
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        world.receiver.respond_first(vec![Outcome::Unknown]);
+        let seq = reply(&node, id, "confirmed").await;
+        world.outcomes((&node, id), 1, 0).await;
+        receipt(&node, id, seq, ReceiptStatus::Delivered).await;
+        assert_eq!(world.outcomes((&node, id), 3, 0).await, ["Unknown Timeout", "Sent+", "Sent"]);
+
+        world.receiver.respond_first(vec![Outcome::Unknown, Outcome::Unknown]);
+        reply(&node, id, "repeated").await;
+        assert_eq!(
+            world.outcomes((&node, id), 6, 500).await[3..],
+            ["Unknown Timeout", "Retrying! Timeout", "Sent!"]
+        );
+        let parts: Vec<_> = world.receiver.calls().iter().map(|call| message(call).part).collect();
+        assert_eq!(parts, [0, 1, 0, 0, 0]);
+    });
+}
+
+#[test]
+fn a_receipt_that_overtakes_the_response_causes_no_second_request() {
+    let world = World::new();
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        world.receiver.hold(true);
+        let seq = reply(&node, id, "quick").await;
+        world.calls(1, 0).await;
+        receipt(&node, id, seq, ReceiptStatus::Sent).await;
+        world.receiver.hold(false);
+        reply(&node, id, "next").await;
+        world.calls(2, 0).await;
+        assert_eq!(world.receiver.texts(), ["quick", "next"]);
+    });
+}
+
+#[test]
+fn a_message_waits_for_the_receipt_of_one_that_it_could_overtake() {
+    let world = World::new();
+    world.receiver.respond_first(vec![Outcome::Sent(Sent { await_receipt: true, ..Sent::default() })]);
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        let picture = reply(&node, id, "picture").await;
+        world.outcomes((&node, id), 1, 0).await;
+        reply(&node, id, "caption").await;
+        assert_eq!(world.receiver.texts(), ["picture"]);
+        receipt(&node, id, picture, ReceiptStatus::Delivered).await;
+        assert_eq!(world.calls(2, 0).await[1].text, "caption");
+    });
+}
+
+#[test]
+fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_resend_it() {
+    let world = World::new();
+    world.receiver.hold(true);
+    let (id, first) = live(async {
+        let (node, _) = world.start(&[CHANNEL, "on_unknown = \"ask\""].concat()).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        let first = reply(&node, id, "first").await;
+        reply(&node, id, "second").await;
+        world.calls(1, 0).await;
+        (id, first)
+    });
+    world.disk.kill();
+    world.receiver.hold(false);
+    live(async {
+        let (node, _) = world.start("").await;
+        assert_eq!(world.outcomes((&node, id), 3, 500).await, ["Unknown Timeout", "Failed Timeout", "Sent"]);
+        let (position, _) =
+            accepted(&node.ask(&auditor(), id, ("again", None, Act::Resend { seq: Seq(first) })).await);
+        assert_eq!(world.calls(3, 0).await[2].id, format!("{id}.{position}.0"));
+        assert_eq!(world.receiver.texts(), ["first", "second", "first"]);
+    });
+}
+
+#[test]
+fn a_release_waits_for_the_running_request_so_that_it_is_not_repeated() {
+    let world = World::new();
+    world.receiver.hold(true);
+    let id = live(async {
+        let (node, shards) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        reply(&node, id, "once").await;
+        world.calls(1, 0).await;
+        let mut stop = Box::pin(shards.stop(Duration::from_secs(30)));
+        assert!(
+            tokio::time::timeout(Duration::from_millis(50), &mut stop).await.is_err(),
+            "the stop must wait"
+        );
+        world.receiver.hold(false);
+        stop.await;
+        id
+    });
+    world.disk.kill();
+    live(async {
+        let (node, _) = world.start("").await;
+        assert_eq!(world.outcomes((&node, id), 1, 0).await, ["Sent"]);
+    });
+    assert_eq!(world.receiver.texts(), ["once"]);
+}
+
+#[test]
+fn a_message_fails_after_retry_for_or_when_its_channel_is_removed() {
+    let world = World::new();
+    world.receiver.respond(|call| {
+        if call.text == "fine" { accept(call) } else { Outcome::retry(DeliveryReason::Credentials) }
+    });
+    live(async {
+        let (node, _) = world.start(&[CHANNEL, "retry_for = \"2m\""].concat()).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        reply(&node, id, "late").await;
+        reply(&node, id, "fine").await;
+        world.outcomes((&node, id), 1, 0).await;
+        assert_eq!(
+            world.outcomes((&node, id), 3, 2_000).await,
+            ["Retrying Credentials", "Failed Expired", "Sent"]
+        );
+        reply(&node, id, "orphan").await;
+        world.outcomes((&node, id), 4, 0).await;
+        configure(&node, CHANNEL.split("[channel.sms]").next().unwrap()).await;
+        assert_eq!(world.outcomes((&node, id), 5, 0).await[4], "Failed Unconfigured");
+    });
+}

@@ -1,0 +1,264 @@
+//! Deliveries through real workers, to a port that the test scripts. `many/takeovers/deliveries.rs` covers
+//! several nodes.
+#![expect(clippy::disallowed_methods, reason = "the test polls for conditions in real time")]
+
+mod channel;
+mod webhooks;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use parking_lot::Mutex;
+
+use super::life::{Clock, Node, SHARDS, center};
+use crate::runtime::watch;
+use crate::session::event::{DeliveryRecorded, EventKind};
+use crate::shard::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
+use crate::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use crate::shard::api::outbound::{Answer, OutboundPort, Request};
+use crate::shard::api::{StaffRouter, place};
+use crate::shard::fence::CheckPace;
+use crate::shard::start::{self, Shards};
+use crate::store::reading;
+use crate::store::rows::Pending;
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::{Options, open_at};
+use crate::types::{JournalId, SessionId};
+
+/// An asynchronous service with the channel `sms`, whose further keys may follow.
+pub(super) const CHANNEL: &str = r#"
+[messaging]
+public_url = "http://127.0.0.1:9"
+[service.inbox]
+unit = "demo"
+queue = "support"
+async = true
+texts = { nobody = "" }
+[channel.sms]
+kind = "twilio"
+service = "inbox"
+api_url = "http://127.0.0.1:9"
+account_sid = "AC1"
+auth_token = "0123456789abcdef0123456789abcdef"
+from = "+15550100123"
+"#;
+
+/// The webhook `crm`, whose further keys may follow.
+pub(super) const WEBHOOK: &str = r#"
+[webhook.crm]
+url = "http://127.0.0.1:9/crm"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+events = ["message", "closed"]
+"#;
+
+/// One attempt that reached the port.
+#[derive(Clone)]
+pub(super) struct Call {
+    /// The webhook id or the correlation id.
+    pub(super) id: String,
+    pub(super) seq: u64,
+    /// The message's text; empty for another event.
+    pub(super) text: String,
+    pub(super) attempt: Attempt,
+}
+
+type Script = Box<dyn FnMut(&Call) -> Outcome + Send>;
+
+/// Records attempts, and responds as its script says.
+pub(super) struct Receiver {
+    calls: Mutex<Vec<Call>>,
+    typing: Mutex<Vec<bool>>,
+    script: Mutex<Script>,
+    /// Responses wait while this is set.
+    held: watch::Sender<bool>,
+}
+
+/// Accepts a request. A text has one part per `|`-separated piece.
+pub(super) fn accept(call: &Call) -> Outcome {
+    let Payload::Channel(message) = &call.attempt.payload else { return Outcome::Sent(Sent::default()) };
+    let (parts, part) = (call.text.split('|').count(), message.part as usize);
+    if part >= parts {
+        return Outcome::NoMoreParts;
+    }
+    Outcome::Sent(Sent {
+        provider_id: Some(format!("p-{}", call.id)),
+        more: part + 1 < parts,
+        ..Sent::default()
+    })
+}
+
+impl Receiver {
+    pub(super) fn new() -> Arc<Self> {
+        let (script, held) = (Mutex::new(Box::new(accept) as Script), watch::channel(false).0);
+        Arc::new(Self { calls: Mutex::default(), typing: Mutex::default(), script, held })
+    }
+
+    fn respond(&self, script: impl FnMut(&Call) -> Outcome + Send + 'static) {
+        *self.script.lock() = Box::new(script);
+    }
+
+    /// These outcomes in turn, and then acceptance.
+    fn respond_first(&self, outcomes: Vec<Outcome>) {
+        let mut outcomes = outcomes.into_iter();
+        self.respond(move |call| outcomes.next().unwrap_or_else(|| accept(call)));
+    }
+
+    pub(super) fn hold(&self, is_held: bool) {
+        self.held.send_replace(is_held);
+    }
+
+    pub(super) fn calls(&self) -> Vec<Call> {
+        self.calls.lock().clone()
+    }
+
+    fn texts(&self) -> Vec<String> {
+        self.calls().into_iter().map(|call| call.text).collect()
+    }
+}
+
+impl OutboundPort for Receiver {
+    fn ask(&self, _: Request) -> Pending<Answer> {
+        Box::pin(std::future::ready(Answer::Refused))
+    }
+
+    fn deliver(&self, attempt: Attempt) -> Pending<Outcome> {
+        let (id, event) = match &attempt.payload {
+            Payload::Webhook(hook) => (format!("{}.{}", attempt.session, hook.event.seq), hook.event.clone()),
+            Payload::Channel(message) => (message.correlation_id(), message.event.clone()),
+            Payload::Push(_) | Payload::Email(_) => panic!("no test has such a target"),
+        };
+        let text =
+            if let EventKind::Message { text, .. } = &event.what { text.clone() } else { String::new() };
+        let call = Call { id, seq: event.seq.0, text, attempt };
+        let outcome = (self.script.lock())(&call);
+        self.calls.lock().push(call);
+        let mut held = self.held.subscribe();
+        Box::pin(async move {
+            let _ = held.wait_for(|is_held| !is_held).await;
+            outcome
+        })
+    }
+
+    fn typing(&self, indicator: TypingIndicator) -> Pending<()> {
+        self.typing.lock().push(indicator.on);
+        Box::pin(std::future::ready(()))
+    }
+}
+
+/// What outlives a node.
+struct World {
+    clock: Arc<Clock>,
+    disk: Disk,
+    receiver: Arc<Receiver>,
+}
+
+impl World {
+    fn new() -> Self {
+        Self { clock: Clock::new(), disk: Disk::new(), receiver: Receiver::new() }
+    }
+
+    /// Starts a node. The first applies these tables.
+    async fn start(&self, tables: &str) -> (Node, Shards) {
+        let options = Options {
+            reserve_bytes: 0,
+            cache_bytes: 1 << 20,
+            die: Arc::new(|_| ()),
+            ..Options::new("unused")
+        };
+        let store = open_at(Box::new(self.disk.clone()), options).unwrap();
+        let options = start::Options { shards: SHARDS, fence_checks: CheckPace::default() };
+        let shards = start::start_reaching(
+            self.clock.runtime(),
+            store.clone(),
+            options,
+            self.receiver.clone(),
+            Default::default(),
+        );
+        let shards = shards.await.unwrap();
+        let node = Node { router: shards.router.clone(), store };
+        if node.router.center().version == 0 {
+            configure(&node, tables).await;
+        }
+        (node, shards)
+    }
+
+    /// Waits for a condition, and moves the clock forward by `step` milliseconds at each check.
+    async fn until(&self, what: &str, step: u64, condition: impl AsyncFn() -> bool) {
+        until(what, async || {
+            let holds = condition().await;
+            self.clock.advance(if holds { 0 } else { step });
+            holds
+        })
+        .await;
+    }
+
+    async fn calls(&self, count: usize, step: u64) -> Vec<Call> {
+        self.until("the attempts", step, async || self.receiver.calls().len() >= count).await;
+        self.receiver.calls()
+    }
+}
+
+pub(super) async fn until(what: &str, condition: impl AsyncFn() -> bool) {
+    let polling = async {
+        while !condition().await {
+            tokio::time::sleep(Duration::from_millis(2)).await;
+        }
+    };
+    assert!(
+        tokio::time::timeout(Duration::from_secs(30), polling).await.is_ok(),
+        "timed out waiting for {what}"
+    );
+}
+
+pub(super) async fn configure(node: &Node, tables: &str) {
+    node.router.apply_center(node.router.center().version, center() + tables).await.unwrap();
+}
+
+/// An event of the customer with this number on the channel `sms`.
+pub(super) async fn receive(
+    router: &dyn StaffRouter,
+    customer: u64,
+    id: &str,
+    kind: InboundKind,
+) -> Acknowledged {
+    let event = InboundEvent {
+        addresses: vec![format!("+1555010{customer:04}")],
+        provider_id: id.to_owned(),
+        sent_at: None,
+        nick: None,
+        facts: [].into(),
+        kind,
+    };
+    router.receive("sms", event).await.unwrap()
+}
+
+/// Starts a conversation on the channel `sms`.
+pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> SessionId {
+    let hello = InboundKind::Message(InboundMessage { text: "Hello".into(), ..InboundMessage::default() });
+    match receive(router, customer, &format!("in-{customer}"), hello).await {
+        Acknowledged::Stored(Some(session)) => session,
+        other => panic!("{other:?}"),
+    }
+}
+
+/// The published records of all targets, including those that no client sees.
+pub(super) async fn records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
+    let by = crate::session::event::Actor::System;
+    let system = crate::shard::api::Principal { by, roles: Vec::new(), units: Vec::new() };
+    let page = node.router.page(system, session, crate::types::Seq(0), 500).await.unwrap();
+    let records = page.events.iter().filter_map(|event| match &event.what {
+        EventKind::DeliveryRecorded(record) => Some(record.clone()),
+        _ => None,
+    });
+    records.collect()
+}
+
+/// Whether the session is on its shard's active list. Unlike a request, this does not load it.
+async fn is_listed(node: &Node, session: SessionId) -> bool {
+    let active = reading::active(&*node.store, place::shard_of_session(session, SHARDS)).await.unwrap();
+    active.rows.iter().any(|(_, listed)| *listed == JournalId::Session(session))
+}
+
+async fn is_archived(node: &Node, session: SessionId) -> bool {
+    reading::proof(&*node.store, &JournalId::Session(session)).await.unwrap().is_some()
+}

@@ -1,0 +1,129 @@
+//! Event webhooks: order, batched progress, dormancy, archiving, failure and replay.
+
+use super::super::life::{Node, accepted, auditor, customer, live, session};
+use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
+use crate::session::event::{DeliveryOutcome, DeliveryReason};
+use crate::session::input::Act;
+use crate::shard::api::RecordQuery;
+use crate::shard::api::messaging::delivery::Outcome;
+use crate::types::{Audience, Seq, SessionId};
+
+/// No automatic message disturbs the counts.
+const QUIET: &str = "[service.support.texts]\nnobody = \"\"\n";
+
+fn down() -> Outcome {
+    Outcome::retry(DeliveryReason::Unavailable)
+}
+
+async fn say(node: &Node, id: SessionId, text: &str) -> u64 {
+    accepted(&node.say(&customer(), id, (text, None, text)).await).0
+}
+
+/// A conversation with one message, which has stopped.
+async fn short_chat(node: &Node, id: SessionId) {
+    accepted(&node.create(id).await);
+    say(node, id, "only").await;
+    accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
+}
+
+async fn undelivered(node: &Node) -> Vec<SessionId> {
+    let query = RecordQuery { undelivered: Some("crm".into()), limit: 10, ..RecordQuery::default() };
+    node.router.records(auditor(), query).await.unwrap().heads.into_iter().map(|(id, _)| id).collect()
+}
+
+#[test]
+fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
+    let (world, id) = (World::new(), session(1));
+    live(async {
+        let (node, _) = world.start(&[QUIET, WEBHOOK].concat()).await;
+        world.receiver.hold(true);
+        accepted(&node.create(id).await);
+        let mut seqs = Vec::new();
+        // More than the owner keeps in memory.
+        for number in 0..80 {
+            seqs.push(say(&node, id, &number.to_string()).await);
+        }
+        accepted(&node.ask(&auditor(), id, ("aside", None, Act::say("internal", Audience::Staff))).await);
+        assert_eq!(world.calls(1, 0).await.len(), 1, "one request is in flight");
+        world.receiver.hold(false);
+        let recorded =
+            async || records(&node, id).await.iter().map(|record| record.seq.0).collect::<Vec<_>>();
+        world.calls(80, 0).await;
+        world.until("the last record", 500, async || recorded().await.last() == seqs.last()).await;
+        assert_eq!(world.receiver.calls().iter().map(|call| call.seq).collect::<Vec<_>>(), seqs);
+        assert!(recorded().await.ends_with(&[seqs[31], seqs[63], seqs[79]]), "{:?}", recorded().await);
+    });
+}
+
+#[test]
+fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_restart() {
+    let (world, id) = (World::new(), session(1));
+    world.receiver.respond(|_| down());
+    live(async {
+        let (node, _) = world.start(&[QUIET, WEBHOOK].concat()).await;
+        short_chat(&node, id).await;
+        world.until("dormancy", 100, async || !is_listed(&node, id).await).await;
+        let before = world.receiver.calls().len();
+        world.calls(before + 3, 500).await;
+        assert!(
+            world.receiver.texts().iter().all(|text| text == "only"),
+            "nothing overtakes the first event"
+        );
+        assert!(!is_archived(&node, id).await);
+    });
+    world.disk.kill();
+    world.receiver.respond(accept);
+    let before = world.receiver.calls().len();
+    live(async {
+        let (node, _) = world.start("").await;
+        world.until("the record", 500, async || is_archived(&node, id).await).await;
+        assert_eq!(world.receiver.texts()[before..], ["only", ""]);
+        assert_eq!(undelivered(&node).await, []);
+    });
+}
+
+#[test]
+fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
+    let (world, id) = (World::new(), session(1));
+    world.receiver.respond(|_| down());
+    live(async {
+        let (node, _) = world.start(&[QUIET, WEBHOOK, "retry_for = \"20s\""].concat()).await;
+        short_chat(&node, id).await;
+        world
+            .until("the list", 500, async || is_archived(&node, id).await && undelivered(&node).await == [id])
+            .await;
+        let last = records(&node, id).await.pop().unwrap();
+        assert_eq!((last.outcome, last.reason), (DeliveryOutcome::Failed, Some(DeliveryReason::Expired)));
+
+        let (head, first) =
+            (node.router.summary(auditor(), id).await.unwrap().head, world.receiver.calls().remove(0));
+        let failed = node.router.replay_webhook("crm".into(), head.clone(), Seq(1)).await.unwrap();
+        assert_eq!((failed.sent, failed.next, undelivered(&node).await), (0, Some(Seq(first.seq)), vec![id]));
+        world.receiver.respond(accept);
+        let before = world.receiver.calls().len();
+        let replayed = node.router.replay_webhook("crm".into(), head, Seq(first.seq)).await.unwrap();
+        assert_eq!((replayed.sent, replayed.next, undelivered(&node).await), (2, None, vec![]));
+        assert_eq!(world.receiver.calls()[before].id, first.id);
+    });
+}
+
+#[test]
+fn a_webhook_that_is_gone_or_removed_does_not_delay_archiving() {
+    let (world, [gone, removed]) = (World::new(), [session(1), session(2)]);
+    world.receiver.respond(move |call| if call.attempt.session == gone { Outcome::Gone } else { down() });
+    live(async {
+        let (node, _) = world.start(&[QUIET, WEBHOOK].concat()).await;
+        short_chat(&node, gone).await;
+        world.until("the first record", 0, async || is_archived(&node, gone).await).await;
+        assert_eq!(world.receiver.texts(), ["only"]);
+        short_chat(&node, removed).await;
+        world.calls(2, 0).await;
+        configure(&node, QUIET).await;
+        world
+            .until("the list", 500, async || {
+                is_archived(&node, removed).await && undelivered(&node).await == [removed]
+            })
+            .await;
+        assert_eq!(records(&node, removed).await.pop().unwrap().reason, Some(DeliveryReason::Unconfigured));
+    });
+}

@@ -1,0 +1,210 @@
+//! Event webhooks through a running node: bodies, audiences, retries, the list of failures and replay.
+#![expect(clippy::disallowed_methods, reason = "the consumer runs as a task of the test")]
+
+use std::collections::BTreeSet;
+use std::future::ready;
+use std::sync::Arc;
+
+use axum::http::{HeaderMap, StatusCode, Uri};
+use holdfast::center::integrations::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
+use holdfast::edge::http::layers::Surface;
+use holdfast::json::event::EventJson;
+use holdfast::store::codec::decode_event;
+use holdfast::types::Seq;
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+
+use crate::support::http::{Answer, ask};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+const SECRET: &str = "whsec_bmV2ZXIgdXNlIHRoaXMgb25lLCBtYWtlIGFub3RoZXI=";
+const SERVICE: &str = "[service.shop]\nunit = \"demo\"\nqueue = \"support\"\ntexts = { nobody = \"\" }\n";
+
+/// Records the path, `webhook-id` and body of every request, and responds with the current status.
+#[derive(Default)]
+struct Consumer {
+    requests: Mutex<Vec<(String, String, String)>>,
+    status: Mutex<StatusCode>,
+}
+
+impl Consumer {
+    async fn start() -> (Arc<Self>, String) {
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let (consumer, url) =
+            (Arc::new(Self::default()), format!("http://{}", listener.local_addr().unwrap()));
+        let shared = consumer.clone();
+        let handler = move |uri: Uri, headers: HeaderMap, body: String| {
+            let (id, status) = (headers["webhook-id"].to_str().unwrap().to_owned(), *shared.status.lock());
+            shared.requests.lock().push((uri.path().to_owned(), id, body));
+            ready(status)
+        };
+        tokio::spawn(axum::serve(listener, axum::Router::new().fallback(handler)).into_future());
+        (consumer, url)
+    }
+
+    /// Waits for this number of requests to a path, and returns their ids and bodies.
+    async fn received(&self, path: &str, count: usize) -> Vec<(String, String)> {
+        until("the webhook's requests", || {
+            let requests = self.requests.lock();
+            let own = requests
+                .iter()
+                .filter(|(own, ..)| own == path)
+                .map(|(_, id, body)| (id.clone(), body.clone()));
+            ready(Some(own.collect::<Vec<_>>()).filter(|own| own.len() >= count))
+        })
+        .await
+    }
+}
+
+fn webhook(url: &str, name: &str, keys: &str) -> String {
+    format!(
+        "[webhook.{name}]\nurl = \"{url}/{name}\"\nsecret = \"{SECRET}\"\nservices = [\"shop\"]\n{keys}\n"
+    )
+}
+
+async fn chat(node: &Node) -> Customer {
+    Customer::create_with(
+        node,
+        &json!({"service": "shop", "nick": "Cleo", "text": "Card 4111 1111 1111 1111"}),
+    )
+    .await
+}
+
+async fn close(customer: &Customer) {
+    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+}
+
+async fn replay(node: &Node, token: &str, name: &str, body: &Value) -> Answer {
+    ask("POST", &format!("{}/v1/webhooks/{name}/replay", node.staff())).bearer(token).json(body).send().await
+}
+
+async fn undelivered(node: &Node, token: &str) -> Vec<Value> {
+    let list =
+        ask("GET", &format!("{}/v1/records?undelivered=crm", node.staff())).bearer(token).send().await.good();
+    list["records"].as_array().unwrap().iter().map(|record| record["session"].clone()).collect()
+}
+
+#[tokio::test]
+async fn each_audience_gets_the_events_of_the_api_in_order() {
+    let (consumer, url) = Consumer::start().await;
+    let staff = webhook(&url, "staff", "events = ['created', 'message', 'stopped']\naudience = 'staff'");
+    let public = webhook(&url, "public", "events = ['message', 'closed']");
+    let node = Plan::new().center(&[center(), SERVICE.into(), staff, public].concat()).start().await;
+    Customer::create_with(&node, &json!({"service": "support", "nick": "Other", "text": "Elsewhere"})).await;
+    let customer = chat(&node).await;
+    let session = format!("{}/v1/sessions/{}", node.staff(), customer.session);
+    let aside = json!({"text": "Aside", "audience": "staff"});
+    ask("POST", &format!("{session}/messages")).bearer(KEY).json(&aside).send().await.good();
+    close(&customer).await;
+
+    let (for_staff, for_public) =
+        (consumer.received("/staff", 4).await, consumer.received("/public", 2).await);
+    let transcript = ask("GET", &format!("{session}/transcript")).bearer(KEY).send().await.good();
+    let views = [
+        (for_staff, transcript["events"].as_array().unwrap().clone(), &["created", "message", "stopped"][..]),
+        (for_public, customer.events().await, &["message", "closed"][..]),
+    ];
+    for (received, events, types) in views {
+        let expected =
+            events.iter().filter(|event| types.iter().any(|name| event["type"] == *name)).map(|event| {
+                let data = json!({"session": customer.session, "service": "shop", "event": event});
+                let kind = format!("session.{}", event["type"].as_str().unwrap());
+                (
+                    format!("{}.{}", customer.session, event["seq"]),
+                    json!({"type": kind, "timestamp": event["at"], "data": data}),
+                )
+            });
+        let received =
+            received.into_iter().map(|(id, body)| (id, serde_json::from_str::<Value>(&body).unwrap()));
+        assert_eq!(received.collect::<Vec<_>>(), expected.collect::<Vec<_>>());
+    }
+}
+
+#[tokio::test]
+async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_it() {
+    let (consumer, url) = Consumer::start().await;
+    *consumer.status.lock() = StatusCode::NOT_FOUND;
+    let key = |name: &str, role: &str, unit: &str| {
+        let token = format!("hk_{}", name.repeat(64));
+        let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, token.as_bytes());
+        let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
+        (token, format!("[key.{name}]\nkey_sha256 = \"{hash}\"\nroles = [{role}]\nunits = [\"{unit}\"]\n"))
+    };
+    let (supervisor, stranger) =
+        (key("a", "'supervisor'", "demo"), key("b", "'supervisor', 'admin'", "north"));
+    let crm = webhook(&url, "crm", "events = ['message', 'closed']\nretry_for = '1s'");
+    let tables =
+        [center(), SERVICE.into(), "[unit.north]\ntitle = 'North'\n".into(), supervisor.1, stranger.1, crm];
+    let node = Plan::new().center(&tables.concat()).start().await;
+    let customer = chat(&node).await;
+    close(&customer).await;
+    until("the failure", || async {
+        (undelivered(&node, KEY).await == [json!(customer.session)]).then_some(())
+    })
+    .await;
+    assert_eq!(undelivered(&node, &stranger.0).await.len(), 0);
+
+    let (body, agent) = (json!({"session": customer.session}), Agent::sign_in(&node, "ann").await);
+    for (token, name, body, code) in [
+        (agent.token.as_str(), "crm", &body, "not_allowed"),
+        (&supervisor.0, "crm", &body, "not_allowed"),
+        (&stranger.0, "crm", &body, "no_session"),
+        (KEY, "other", &body, "no_webhook"),
+        (KEY, "crm", &json!({"session": "1"}), "malformed"),
+        (KEY, "crm", &json!({"session": customer.session, "from": 999}), "malformed"),
+    ] {
+        let rejected = replay(&node, token, name, body).await;
+        assert!(rejected.code().starts_with(code), "{code}: {}", rejected.text);
+    }
+    assert_eq!(replay(&node, &customer.token, "crm", &body).await.status, 401);
+    let failed = replay(&node, KEY, "crm", &body).await.good();
+    assert_eq!(failed, json!({"sent": 0, "next": 3, "reason": "unavailable", "code": "404"}));
+
+    *consumer.status.lock() = StatusCode::OK;
+    // The owner may still record a failure of the last event, which lists the conversation again.
+    until("an empty list", || async {
+        assert_eq!(replay(&node, KEY, "crm", &body).await.good(), json!({"sent": 2, "next": null}));
+        undelivered(&node, KEY).await.is_empty().then_some(())
+    })
+    .await;
+    let distinct: BTreeSet<_> = consumer.received("/crm", 4).await.into_iter().collect();
+    assert_eq!(distinct.len(), 2, "retries and replays have the same ids and bytes");
+    assert!(node.log().contains("a delivery failed") && !node.log().contains("Card"), "{}", node.log());
+}
+
+#[tokio::test]
+async fn replay_requires_level_3() {
+    let node = Plan::new().at_level_2().start().await;
+    let body = json!({"session": Customer::create(&node, "support").await.session});
+    assert_eq!(replay(&node, KEY, "crm", &body).await.code(), "level_too_low");
+}
+
+#[test]
+fn the_types_that_a_webhook_can_name_are_those_of_the_event_json() {
+    let document: Value = serde_json::from_str(&holdfast::edge::openapi(Surface::Staff)).unwrap();
+    let schemas = &document["components"]["schemas"];
+    let tag = |variant: &Value| {
+        let schema = &schemas[variant["$ref"].as_str().unwrap().rsplit('/').next().unwrap()];
+        let mut parts = schema["allOf"].as_array().into_iter().flatten().chain([schema]);
+        parts.find_map(|part| part["properties"]["type"]["enum"][0].as_str())
+    };
+    let mut documented: BTreeSet<_> =
+        schemas["Event"]["oneOf"].as_array().unwrap().iter().filter_map(tag).collect();
+    documented.retain(|name| !["settled", "later"].contains(name));
+    assert_eq!(documented, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES).collect());
+
+    for line in include_str!("../../golden/session_event_v1.hex").lines() {
+        let hex = line.split_once(' ').unwrap().1;
+        let bytes: Vec<u8> =
+            (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()).collect();
+        let event = decode_event(Seq(7), &bytes).unwrap();
+        let json = serde_json::to_value(EventJson::new(&event, true)).unwrap();
+        assert_eq!(
+            event.what.type_name(),
+            json["type"].as_str().filter(|name| documented.contains(name)),
+            "{line}"
+        );
+    }
+}
