@@ -1,5 +1,7 @@
 //! Event webhooks: posting a conversation's events again after their delivery has failed.
 
+use std::sync::Arc;
+
 use axum::Json;
 use axum::extract::Path;
 use serde::{Deserialize, Serialize};
@@ -64,7 +66,7 @@ async fn replay_webhook(
 ) -> Result<Json<WebhookReplayed>, Problem> {
     let invalid = || Problem::malformed("session", "`session` must be a session ID.");
     let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
-    let replayed = replay(&*router.0, &caller, name, (session, Seq(body.from.unwrap_or(1)))).await;
+    let replayed = replay(router.0, &caller, name, (session, Seq(body.from.unwrap_or(1)))).await;
     shared.audit(caller.name(), "webhook_replay", session.to_string(), replayed.is_ok());
     let Replayed { sent, next, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
@@ -72,7 +74,7 @@ async fn replay_webhook(
 }
 
 async fn replay(
-    router: &dyn StaffRouter,
+    router: Arc<dyn StaffRouter>,
     caller: &Staff,
     name: String,
     (session, from): (SessionId, Seq),

@@ -1,8 +1,10 @@
 //! Serves [`WebhookReplay`] on any node: one page of events per call, one request at a time.
 
+use std::sync::Arc;
+
 use super::staff::NodeRouter;
 use crate::limits;
-use crate::session::event::{Actor, DeliveryReason};
+use crate::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
 use crate::session::{Head, Reader, Refusal};
 use crate::shard::api::messaging::delivery::{Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent};
 use crate::shard::api::messaging::replay::{Replayed, WebhookReplay};
@@ -10,18 +12,25 @@ use crate::shard::api::{EventPage, Principal, RequestError, Wait};
 use crate::shard::history::records;
 use crate::shard::services::NodeServices;
 use crate::store::rows::Batch;
-use crate::types::Seq;
+use crate::types::{Seq, SessionId};
 
 /// Milliseconds after which a call starts no further request.
 const REPLAY_FOR: u64 = 5_000;
 
 impl<R: NodeRouter> WebhookReplay for R {
-    fn replay_webhook(&self, name: String, head: Head, from: Seq) -> Wait<Result<Replayed, RequestError>> {
-        let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-        let page = self.page(system, head.id, Seq(from.0.saturating_sub(1)), limits::PAGE_EVENTS);
-        let services = self.services().clone();
+    fn replay_webhook(
+        self: Arc<Self>,
+        name: String,
+        head: Head,
+        from: Seq,
+    ) -> Wait<Result<Replayed, RequestError>> {
         Box::pin(async move {
-            let replayed = post(&services, (&name, &head), page.await?).await?;
+            let services = self.services();
+            let mut page = read(&*self, head.id, Seq(from.0.saturating_sub(1))).await?;
+            if services.centers.current().subscription(&name).is_some_and(|own| !own.for_staff) {
+                withhold_retracted(&*self, head.id, &mut page).await?;
+            }
+            let replayed = post(services, (&name, &head), page).await?;
             if let Some(row) = records::clear_undelivered(&head, &name).filter(|_| replayed.next.is_none()) {
                 services
                     .rows
@@ -31,6 +40,31 @@ impl<R: NodeRouter> WebhookReplay for R {
             }
             Ok(replayed)
         })
+    }
+}
+
+fn read(router: &impl NodeRouter, session: SessionId, after: Seq) -> Wait<Result<EventPage, RequestError>> {
+    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+    router.page(system, session, after, limits::PAGE_EVENTS)
+}
+
+/// Removes the messages that this page or a later one retracts.
+async fn withhold_retracted(
+    router: &impl NodeRouter,
+    session: SessionId,
+    page: &mut EventPage,
+) -> Result<(), RequestError> {
+    let mut later = page.clone();
+    loop {
+        for event in &later.events {
+            if let EventKind::MessageDeleted(MessageDeleted { seq, retracted: true }) = &event.what {
+                page.events.retain(|message| message.seq != *seq);
+            }
+        }
+        if !later.more {
+            return Ok(());
+        }
+        later = read(router, session, later.next).await?;
     }
 }
 

@@ -1,5 +1,7 @@
 //! Posting a conversation's events to a webhook again. Any node does it, from the journal or the record.
 
+use std::sync::Arc;
+
 use super::delivery::Cause;
 use crate::session::Head;
 use crate::shard::api::{RequestError, Wait};
@@ -20,5 +22,10 @@ pub struct Replayed {
 pub trait WebhookReplay {
     /// Posts the events of the webhook's current subscription in order, starting at `from`, for a bounded time.
     /// Reaching the end removes the conversation from the webhook's list of undelivered records.
-    fn replay_webhook(&self, name: String, head: Head, from: Seq) -> Wait<Result<Replayed, RequestError>>;
+    fn replay_webhook(
+        self: Arc<Self>,
+        name: String,
+        head: Head,
+        from: Seq,
+    ) -> Wait<Result<Replayed, RequestError>>;
 }

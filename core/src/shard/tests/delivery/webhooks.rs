@@ -1,6 +1,6 @@
 //! Event webhooks: order, batched progress, dormancy, archiving, failure and replay.
 
-use super::super::life::{Node, accepted, auditor, customer, live, session};
+use super::super::life::{Node, accepted, auditor, center, customer, live, session, staff};
 use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
 use crate::session::event::{DeliveryOutcome, DeliveryReason};
 use crate::session::input::Act;
@@ -97,11 +97,11 @@ fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
 
         let (head, first) =
             (node.router.summary(auditor(), id).await.unwrap().head, world.receiver.calls().remove(0));
-        let failed = node.router.replay_webhook("crm".into(), head.clone(), Seq(1)).await.unwrap();
+        let failed = node.router.clone().replay_webhook("crm".into(), head.clone(), Seq(1)).await.unwrap();
         assert_eq!((failed.sent, failed.next, undelivered(&node).await), (0, Some(Seq(first.seq)), vec![id]));
         world.receiver.respond(accept);
         let before = world.receiver.calls().len();
-        let replayed = node.router.replay_webhook("crm".into(), head, Seq(first.seq)).await.unwrap();
+        let replayed = node.router.clone().replay_webhook("crm".into(), head, Seq(first.seq)).await.unwrap();
         assert_eq!((replayed.sent, replayed.next, undelivered(&node).await), (2, None, vec![]));
         assert_eq!(world.receiver.calls()[before].id, first.id);
     });
@@ -125,5 +125,25 @@ fn a_webhook_that_is_gone_or_removed_does_not_delay_archiving() {
             })
             .await;
         assert_eq!(records(&node, removed).await.pop().unwrap().reason, Some(DeliveryReason::Unconfigured));
+    });
+}
+
+#[test]
+fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
+    let (world, id) = (World::new(), session(1));
+    live(async {
+        let (node, _) = world.start(QUIET).await;
+        let retractable =
+            center().replace("[service.support]\n", "[service.support]\nretract_within = \"15m\"\n");
+        node.router.apply_center(1, retractable + QUIET).await.unwrap();
+        accepted(&node.create(id).await);
+        node.serve("ann", id).await;
+        let (seq, _) = accepted(&node.say(&staff("ann"), id, ("oops", None, "wrong chat")).await);
+        say(&node, id, "kept").await;
+        accepted(&node.ask(&staff("ann"), id, ("undo", None, Act::Retract { seq: Seq(seq) })).await);
+        configure(&node, &[QUIET, WEBHOOK].concat()).await;
+        let head = node.router.summary(auditor(), id).await.unwrap().head;
+        node.router.clone().replay_webhook("crm".into(), head, Seq(1)).await.unwrap();
+        assert_eq!(world.receiver.texts(), ["kept"]);
     });
 }
