@@ -47,7 +47,10 @@ def configuration(port):
         [service.shop]
         unit = "shop"
         queue = "shop"
-        texts = {{ nobody = "" }}
+        flow = "quiet"
+        [[flow.quiet]]
+        step = "agent"
+        queue = "shop"
         [key.admin]
         key_sha256 = "{hashlib.sha256(KEY.encode()).hexdigest()}"
         roles = ["admin"]

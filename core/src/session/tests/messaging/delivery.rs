@@ -4,7 +4,7 @@ use super::super::play::{Play, birth, replay};
 use crate::center::{Source, parse};
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, Correlation,
-    DeliveryOutcome, DeliveryRecorded, EventKind, Park, ReceiptStatus, SessionInit, TargetId,
+    DeliveryOutcome, DeliveryRecorded, EventKind, Identified, Park, ReceiptStatus, SessionInit, TargetId,
 };
 use crate::session::input::Act;
 use crate::session::{Effect, Phase};
@@ -63,6 +63,8 @@ fn on_channel() -> Play {
         &mut play,
         ChannelEventKind::Message(ChannelMessage { text: "Hi".into(), ..ChannelMessage::default() }),
     );
+    let covers = play.session.pending_identification().unwrap();
+    play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers)));
     play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
     play
 }

@@ -33,7 +33,7 @@ public_url = "http://127.0.0.1:9"
 unit = "demo"
 queue = "support"
 async = true
-texts = { nobody = "" }
+flow = "quiet"
 [channel.sms]
 kind = "twilio"
 service = "inbox"
@@ -210,8 +210,12 @@ pub(super) async fn until(what: &str, condition: impl AsyncFn() -> bool) {
     );
 }
 
+/// Applies these tables. The flow `quiet` sends no automatic message, which would disturb the counts.
 pub(super) async fn configure(node: &Node, tables: &str) {
-    node.router.apply_center(node.router.center().version, center() + tables).await.unwrap();
+    let base = center()
+        .replace("[service.support]\n", "[service.support]\nflow = 'quiet'\nretract_within = '15m'\n");
+    let text = base + "[[flow.quiet]]\nstep = 'agent'\nqueue = 'support'\n" + tables;
+    node.router.apply_center(node.router.center().version, text).await.unwrap();
 }
 
 /// An event of the customer with this number on the channel `sms`.

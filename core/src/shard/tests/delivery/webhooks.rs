@@ -1,15 +1,12 @@
 //! Event webhooks: order, batched progress, dormancy, archiving, failure and replay.
 
-use super::super::life::{Node, accepted, auditor, center, customer, live, session, staff};
+use super::super::life::{Node, accepted, auditor, customer, live, session, staff};
 use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
 use crate::session::event::{DeliveryOutcome, DeliveryReason};
 use crate::session::input::Act;
 use crate::shard::api::RecordQuery;
 use crate::shard::api::messaging::delivery::Outcome;
 use crate::types::{Audience, Seq, SessionId};
-
-/// No automatic message disturbs the counts.
-const QUIET: &str = "[service.support.texts]\nnobody = \"\"\n";
 
 fn down() -> Outcome {
     Outcome::retry(DeliveryReason::Unavailable)
@@ -35,7 +32,7 @@ async fn undelivered(node: &Node) -> Vec<SessionId> {
 fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
     let (world, id) = (World::new(), session(1));
     live(async {
-        let (node, _) = world.start(&[QUIET, WEBHOOK].concat()).await;
+        let (node, _) = world.start(WEBHOOK).await;
         world.receiver.hold(true);
         accepted(&node.create(id).await);
         let mut seqs = Vec::new();
@@ -60,7 +57,7 @@ fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_r
     let (world, id) = (World::new(), session(1));
     world.receiver.respond(|_| down());
     live(async {
-        let (node, _) = world.start(&[QUIET, WEBHOOK].concat()).await;
+        let (node, _) = world.start(WEBHOOK).await;
         short_chat(&node, id).await;
         world.until("dormancy", 100, async || !is_listed(&node, id).await).await;
         let before = world.receiver.calls().len();
@@ -87,7 +84,7 @@ fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
     let (world, id) = (World::new(), session(1));
     world.receiver.respond(|_| down());
     live(async {
-        let (node, _) = world.start(&[QUIET, WEBHOOK, "retry_for = \"20s\""].concat()).await;
+        let (node, _) = world.start(&[WEBHOOK, "retry_for = \"20s\""].concat()).await;
         short_chat(&node, id).await;
         world
             .until("the list", 500, async || is_archived(&node, id).await && undelivered(&node).await == [id])
@@ -112,13 +109,13 @@ fn a_webhook_that_is_gone_or_removed_does_not_delay_archiving() {
     let (world, [gone, removed]) = (World::new(), [session(1), session(2)]);
     world.receiver.respond(move |call| if call.attempt.session == gone { Outcome::Gone } else { down() });
     live(async {
-        let (node, _) = world.start(&[QUIET, WEBHOOK].concat()).await;
+        let (node, _) = world.start(WEBHOOK).await;
         short_chat(&node, gone).await;
         world.until("the first record", 0, async || is_archived(&node, gone).await).await;
         assert_eq!(world.receiver.texts(), ["only"]);
         short_chat(&node, removed).await;
         world.calls(2, 0).await;
-        configure(&node, QUIET).await;
+        configure(&node, "").await;
         world
             .until("the list", 500, async || {
                 is_archived(&node, removed).await && undelivered(&node).await == [removed]
@@ -132,16 +129,13 @@ fn a_webhook_that_is_gone_or_removed_does_not_delay_archiving() {
 fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
     let (world, id) = (World::new(), session(1));
     live(async {
-        let (node, _) = world.start(QUIET).await;
-        let retractable =
-            center().replace("[service.support]\n", "[service.support]\nretract_within = \"15m\"\n");
-        node.router.apply_center(1, retractable + QUIET).await.unwrap();
+        let (node, _) = world.start("").await;
         accepted(&node.create(id).await);
         node.serve("ann", id).await;
         let (seq, _) = accepted(&node.say(&staff("ann"), id, ("oops", None, "wrong chat")).await);
         say(&node, id, "kept").await;
         accepted(&node.ask(&staff("ann"), id, ("undo", None, Act::Retract { seq: Seq(seq) })).await);
-        configure(&node, &[QUIET, WEBHOOK].concat()).await;
+        configure(&node, WEBHOOK).await;
         let head = node.router.summary(auditor(), id).await.unwrap().head;
         node.router.clone().replay_webhook("crm".into(), head, Seq(1)).await.unwrap();
         assert_eq!(world.receiver.texts(), ["kept"]);
