@@ -11,6 +11,19 @@ use crate::{Choice, Kind, Message, Status, Webhook, crypto};
 
 const URL: usize = 2_048;
 const FILE_BYTES: usize = 25 << 20;
+/// The webhook fields of both networks.
+const SUBSCRIBED: [&str; 10] = [
+    "messages",
+    "messaging_postbacks",
+    "messaging_referrals",
+    "messaging_seen",
+    "message_deliveries",
+    "message_reads",
+    "message_reactions",
+    "message_echoes",
+    "message_edits",
+    "message_edit",
+];
 
 pub(super) struct Messenger {
     kind: Kind,
@@ -126,7 +139,9 @@ impl Provider for Messenger {
             ("GET", []) => ok(
                 json!({"id": self.account, "user_id": self.account, "name": "Demo shop", "username": "demo"}),
             ),
-            ("GET", ["subscribed_apps"]) => ok(json!({"data": [{"id": meta::APP_ID.to_string()}]})),
+            ("GET", ["subscribed_apps"]) => {
+                ok(json!({"data": [{"id": meta::APP_ID.to_string(), "subscribed_fields": SUBSCRIBED}]}))
+            }
             ("POST", ["subscribed_apps"]) => ok(json!({"success": true})),
             _ => Err(Failure::NotFound),
         }
