@@ -37,7 +37,7 @@ async fn session_channel(
         summary.head.channel.as_deref().zip(summary.staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
     let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
     let flags = router.address_flags(name, &state.address).await?;
-    let traits: Option<holdfast_channels::Capabilities> = None;
+    let traits = shared.channels.get().and_then(|channels| channels.traits(name, &state.facts));
     let is_agent = matches!(&caller.who.by,
         Actor::Staff(agent) if center.agents.get(agent).is_some_and(|agent| !agent.is_bot));
     let (window, now) = (channel.reply_window(), shared.runtime.now());
@@ -48,8 +48,8 @@ async fn session_channel(
         title: channel.title.as_deref().unwrap_or(name),
         address: address.as_ref().map_or(state.address.as_str(), ChannelAddress::key),
         paid: channel.is_paid(),
-        receipts: false,
-        capabilities: traits.as_ref().map(|traits| traits.into()),
+        receipts: traits.as_ref().is_some_and(|traits| traits.receipts),
+        capabilities: traits.as_ref().map(|traits| (&traits.capabilities).into()),
         window: window.map(|window| ReplyWindowState {
             open: state.history.check_window(window, is_agent, now).is_ok(),
             closes_at: state.history.window_end(window, is_agent).map(Moment),
