@@ -244,3 +244,24 @@ fn decode<T: Row<Store>>(value: &[u8]) -> Result<T, ReadError> {
     let decoded = Fields::<Store>::read(VERSION, value).and_then(|row| row.flatten());
     decoded.map_err(|error| ReadError(format!("a row of a channel address cannot be decoded: {error}")))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::rows::embedded::tests::disk::Disk;
+    use crate::store::rows::embedded::{Options, open_at};
+
+    /// The ids are stored, so the hashes must never change.
+    #[test]
+    fn the_ids_of_a_channel_are_stable() {
+        let options = Options { reserve_bytes: 0, ..Options::new("unused") };
+        let hasher = Hasher::new(&[1; 32]);
+        let book = AddressBook::new(open_at(Box::new(Disk::new()), options).unwrap(), hasher.clone());
+        let address = ChannelAddress::new(ChannelKind::Whatsapp, "4915155501234").unwrap();
+        assert_eq!(
+            book.first_conversation("wa", &address).to_string(),
+            "d7cbc346-a867-c680-5f73-0ac5dc2f3fad"
+        );
+        assert_eq!(message_id(&hasher, "wa", "wamid.1").0, "channel 4648c65011817d1e29684cb3337a456f");
+    }
+}
