@@ -196,7 +196,7 @@ fn a_message_a_file_and_a_reaction_wake_a_conversation_in_its_workbin() {
 }
 
 #[test]
-fn an_external_echo_opens_a_parked_conversation_without_a_flow() {
+fn an_external_echo_opens_a_parked_conversation_whose_flow_waits_for_a_reply() {
     with_inbox(async |inbox| {
         let session = stored(inbox.send("menu", "e1", echo("Your order is ready")).await);
         assert_eq!(
@@ -210,8 +210,8 @@ fn an_external_echo_opens_a_parked_conversation_without_a_flow() {
         };
         assert_eq!(inbox.pick(session, external).await, [true]);
         assert_eq!(stored(inbox.send("menu", "m1", text("Thanks")).await), session);
-        let queued = |event: &Event| matches!(event.what, EventKind::Queued { .. }).then_some(());
-        assert_eq!(inbox.pick(session, queued).await.len(), 1);
+        assert!(!inbox.is_parked(session).await);
+        assert_eq!(inbox.pick(session, external).await, [true, false, false], "the flow asks its question");
     });
 }
 
