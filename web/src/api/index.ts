@@ -21,6 +21,16 @@ export type CenterEvent =
   | "tags_changed"
   | "reply_deadline_missed";
 
+/** Events of messaging channels and deliveries, and changes to a message. `src/channels` shows them to staff. */
+export type MessagingEvent =
+  | `delivery_${"target_added" | "target_removed" | "recorded" | "status"}`
+  | "resend_requested"
+  | `attachment_${"pending" | "failed"}`
+  | "reaction"
+  | `message_${"edited" | "deleted"}`
+  | "opt_out_changed"
+  | "superseded";
+
 /**
  * Events that no page acts on. The switches over events name every type, so a new one fails to compile until
  * it is listed either here or in each of them.

@@ -42,6 +42,8 @@ interface ContactPanelProps {
   conversation?: ShownConversation;
   /** The line below the name. */
   status?: ComponentChildren;
+  /** Buttons below the name. */
+  actions?: ComponentChildren;
   readOnly?: boolean;
   /** The conversation of the history that is being read. */
   selected?: string | undefined;
@@ -52,7 +54,16 @@ interface ContactPanelProps {
 
 type OpenDialog = "edit" | "link" | "find" | { merge: ContactSummary } | null;
 
-export function ContactPanel({ contact, conversation, status, readOnly = false, selected, onOpen, children }: ContactPanelProps) {
+export function ContactPanel({
+  contact,
+  conversation,
+  status,
+  actions,
+  readOnly = false,
+  selected,
+  onOpen,
+  children,
+}: ContactPanelProps) {
   const dialog = useSignal<OpenDialog>(null);
   const { busy, error, run } = useAction();
   const { value: profile } = contact.profile.data;
@@ -90,6 +101,7 @@ export function ContactPanel({ contact, conversation, status, readOnly = false, 
             </Menu>
           )}
         </div>
+        <div class="contact-actions">{actions}</div>
         <dl class="facts">
           <Identifiers identifiers={identifiers} />
           {rows.map(([key, value]) => (

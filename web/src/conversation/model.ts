@@ -94,7 +94,7 @@ export class ConversationModel {
     return true;
   }
 
-  send(text: string, more: Pick<SendOp, "audience" | "content" | "answer"> = {}): string {
+  send(text: string, more: Pick<SendOp, "audience" | "content" | "answer" | "reply_to"> = {}): string {
     return this.thread.post({ op: "send", text, ...more });
   }
 

@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useCallback, useEffect, useMemo } from "preact/hooks";
 import type { ContactSummary } from "../api/index.ts";
+import { NewMessageButton } from "../channels/index.ts";
 import { ContactDialog } from "../contacts/index.ts";
 import { Frame, me, pageAddress, SignIn } from "../staff/index.ts";
 import { beginAlarm } from "./alarm/index.ts";
@@ -16,6 +17,7 @@ import { Lines } from "./list/Lines.tsx";
 import { Status } from "./list/Status.tsx";
 import { Preview } from "./parking/Preview.tsx";
 import { Empty } from "./sheet/Empty.tsx";
+import { NewMessage } from "./sheet/NewMessage.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 import { Trouble } from "./sheet/Trouble.tsx";
 import { Side } from "./side/Side.tsx";
@@ -90,7 +92,7 @@ function Work({ desk }: { desk: Desk }) {
         {one ? (
           <div key={one.session} class="panel" data-phase={one.facts.value.phase} data-session={one.session}>
             <Sheet desk={desk} one={one} onList={() => (isList.value = true)} onPerson={() => page.showPerson()} />
-            <Side one={one} isOpen={isPerson.value} onClose={() => (isPerson.value = false)} />
+            <Side desk={desk} one={one} isOpen={isPerson.value} onClose={() => (isPerson.value = false)} />
           </div>
         ) : preview ? (
           <Preview key={preview.session} desk={desk} entry={preview} />
@@ -116,10 +118,20 @@ function Work({ desk }: { desk: Desk }) {
           conversation={
             one && desk.isActive(one.session) ? { session: one.session, name: customerName(one.facts.value.nick) } : undefined
           }
+          actions={
+            <NewMessageButton
+              recipient={{ name: contact.value.names[0] ?? "", identifiers: contact.value.identifiers }}
+              onOpen={(recipient) => {
+                contact.value = null;
+                desk.newMessage.value = recipient;
+              }}
+            />
+          }
           onOpen={({ session }) => window.open(`${pageAddress("history")}?session=${session}`)}
           onClose={() => (contact.value = null)}
         />
       )}
+      <NewMessage desk={desk} />
       {isKeys.value && <KeyList onClose={() => (isKeys.value = false)} />}
     </Frame>
   );

@@ -4,6 +4,7 @@
  */
 
 import type { Event } from "../api/index.ts";
+import { amend } from "../channels/timeline/amendments.ts";
 import { messageText } from "../conversation/index.ts";
 import { callStaff } from "../staff/index.ts";
 import { withRetry } from "../transport/index.ts";
@@ -23,7 +24,7 @@ const LENGTH = 200;
 
 export function openingOf(events: readonly Event[]): Opening {
   const customers = events.flatMap((event) => (event.type === "joined" && event.party.role === "customer" ? [event.party] : []));
-  const first = events.find((event) => messageText(event) && customers.some(({ party }) => party === event.by));
+  const first = amend(events).events.find((event) => messageText(event) && customers.some(({ party }) => party === event.by));
   return { nick: customers[0]?.nick ?? "", text: ((first && messageText(first)) ?? "").slice(0, LENGTH) };
 }
 

@@ -1,7 +1,7 @@
 /** What there is to choose from: queues, colleagues, results. Older servers do not say it; then people write names by hand. */
 
 import { signal } from "@preact/signals";
-import type { Choices, ServiceChoice, WorkbinSummary } from "../api/index.ts";
+import type { ChannelChoice, Choices, ServiceChoice, WorkbinSummary } from "../api/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { Problem } from "../transport/index.ts";
@@ -39,6 +39,11 @@ export const serviceOf = (service: string): ServiceChoice | undefined =>
 
 /** Whether the server stores level 3, which contacts, consults, pulls and tags need. */
 export const hasLevel3 = (): boolean => choices.value?.contacts === true;
+
+export const channelOf = (channel: string): ChannelChoice | undefined =>
+  choices.value?.channels?.find((one) => one.channel === channel);
+
+export const channelTitle = (channel: string): string => displayTitle(channel, channelOf(channel)?.title);
 
 export const stepTitle = (step: string, service: string): string =>
   displayTitle(step, serviceOf(service)?.steps?.find((one) => one.step === step)?.title);

@@ -210,3 +210,10 @@ export const PersonIcon = /* @__PURE__ */ icon(() => (
     <path d="M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" />
   </>
 ));
+export const ReplyIcon = /* @__PURE__ */ icon(() => <path d="M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" />);
+export const BlockIcon = /* @__PURE__ */ icon(() => (
+  <>
+    <circle cx="8" cy="8" r="5.75" />
+    <path d="m4 4 8 8" />
+  </>
+));

@@ -67,7 +67,17 @@ const board: Board = {
   partial: false,
 };
 
-choices.value = { version: 1, units: [], queues: [], agents: [], services: [], reasons: [], tags: [], contacts: true };
+choices.value = {
+  version: 1,
+  units: [],
+  queues: [],
+  agents: [],
+  services: [],
+  reasons: [],
+  channels: [],
+  tags: [],
+  contacts: true,
+};
 const supervisor = new SupervisorState({ token: "", agent: "sue" });
 
 export const TheBoard = () => (

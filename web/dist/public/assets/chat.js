@@ -1784,6 +1784,7 @@ function uc(e) {
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
+				disabled: e.disabled,
 				dir: "auto",
 				"aria-label": e.label ?? W("write.label"),
 				placeholder: e.hint ?? W("write.hint"),
@@ -2731,51 +2732,51 @@ var mf = [
 	"image/gif",
 	"image/webp"
 ];
-function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
-	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = V(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
-		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = mf.includes(c) && !!t.files && !p.value;
+function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
+	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = V(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
+		m.value = !1, location.assign(`${e}?download=1`);
+	}, () => m.value = !0), g = mf.includes(l) && !!t.files && !m.value;
 	return Y("div", {
-		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
-		"data-seq": l,
+		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
+		"data-seq": u,
 		"data-id": e.id,
 		children: [
 			r && Y(ls, {}),
-			!r && !f && Y(ac, {
-				name: t.party(u)?.nick ?? "",
+			!r && !p && Y(ac, {
+				name: t.party(d)?.nick ?? "",
 				highlighted: !0
 			}),
 			Y("div", {
-				class: `what ${h && !n ? "picture" : "file"}`,
+				class: `what ${g && !n ? "picture" : "file"}`,
 				children: [
 					r ? Y("b", { children: r }) : Y(pf, {
 						label: i,
-						by: u,
+						by: d,
 						model: t
 					}),
 					n ? Y("p", {
 						class: "soft",
-						children: W("file.gone", { file: pr(o) })
-					}) : h ? Y(gf, {
-						seq: l,
-						name: o,
+						children: W("file.gone", { file: pr(s) })
+					}) : g ? Y(gf, {
+						seq: u,
+						name: s,
 						model: t,
-						onError: () => p.value = !0
+						onError: () => m.value = !0
 					}) : Y("button", {
 						type: "button",
 						class: "open",
-						onClick: m,
+						onClick: h,
 						disabled: !t.files,
 						children: [
 							Y(nc, { size: "large" }),
 							Y("span", {
 								class: "cut",
 								dir: "auto",
-								children: o
+								children: s
 							}),
 							Y("span", {
 								class: "soft",
-								children: si(s)
+								children: si(c)
 							}),
 							t.files && Y(hs, {}),
 							t.files && Y("span", {
@@ -2784,7 +2785,8 @@ function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 							})
 						]
 					}),
-					p.value && !n && Y("p", {
+					o,
+					m.value && !n && Y("p", {
 						class: "trouble",
 						children: W("file.trouble")
 					})
@@ -2792,14 +2794,14 @@ function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }
 			}),
 			Y("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && Y(_f, {
-					seq: l,
-					name: o,
+				children: [!n && t.files?.through === "" && (p || a) && Y(_f, {
+					seq: u,
+					name: s,
 					model: t
 				}), Y("time", {
-					dateTime: d,
-					title: fi(d),
-					children: G(d)
+					dateTime: f,
+					title: fi(f),
+					children: G(f)
 				})]
 			})
 		]
@@ -3032,71 +3034,72 @@ function dp(e, t) {
 }
 // src/conversation/timeline/Timeline.tsx
 var fp = 120, pp = 80;
-function mp({ model: e, describe: t = df, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = P(null), u = P(!0), d = P(0), f = P(0), p = V(fp), m = !!a, h = F(() => fn(() => (e.parties.value, lp(m ? od(e.events.value) : e.events.value, {
+function mp({ model: e, events: t = e.events, Row: n = hp, describe: r = df, whisper: i, author: a, original: o, customer: s, unread: c, id: l, children: u }) {
+	let d = P(null), f = P(!0), p = P(0), m = P(0), h = V(fp), g = !!s, _ = F(() => fn(() => (e.parties.value, lp(g ? od(t.value) : t.value, {
 		model: e,
-		describe: (n) => t(n, e),
-		unread: o
+		describe: (t) => r(t, e),
+		unread: c
 	}))), [
 		e,
 		t,
-		o,
-		m
-	]), g = h.value.slice(-p.value), _ = g.length < h.value.length, v = () => {
-		let { current: e } = l;
-		e && u.current && (e.scrollTop = e.scrollHeight);
-	}, y = () => {
-		let { current: e } = l;
-		e && _ && (f.current = e.scrollHeight - e.scrollTop, p.value += fp);
+		r,
+		c,
+		g
+	]), v = _.value.slice(-h.value), y = v.length < _.value.length, b = () => {
+		let { current: e } = d;
+		e && f.current && (e.scrollTop = e.scrollHeight);
+	}, x = () => {
+		let { current: e } = d;
+		e && y && (m.current = e.scrollHeight - e.scrollTop, h.value += fp);
 	};
 	return rt(() => {
-		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), rt(v), rt(() => void (gl.peek() ? Promise.resolve() : eu ??= tu()), []), N(() => {
-		let { current: e } = l;
+		d.current && m.current && (d.current.scrollTop = d.current.scrollHeight - m.current), m.current = 0;
+	}, [h.value]), rt(b), rt(() => void (gl.peek() ? Promise.resolve() : eu ??= tu()), []), N(() => {
+		let { current: e } = d;
 		if (!e) return;
-		let t = new ResizeObserver(v);
+		let t = new ResizeObserver(b);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
 	}, []), Y("section", {
 		class: "roll",
-		ref: l,
+		ref: d,
 		onScroll: () => {
-			let { current: e } = l;
+			let { current: e } = d;
 			if (!e) return;
-			let t = e.scrollTop < d.current;
-			d.current = e.scrollTop;
+			let t = e.scrollTop < p.current;
+			p.current = e.scrollTop;
 			let n = e.scrollHeight - e.scrollTop - e.clientHeight < pp;
-			u.current = n || u.current && !t, e.scrollTop < pp ? y() : u.current && p.value > fp && (p.value = fp);
+			f.current = n || f.current && !t, e.scrollTop < pp ? x() : f.current && h.value > fp && (h.value = fp);
 		},
 		tabIndex: 0,
 		role: "group",
 		"aria-label": W("talk.messages"),
 		children: Y("div", {
-			class: r ? "flow authored" : "flow",
+			class: a ? "flow authored" : "flow",
 			children: [
-				_ && Y("button", {
+				y && Y("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: y,
+					onClick: x,
 					children: W("talk.earlier")
 				}),
 				Y("div", {
 					class: "log",
-					id: s,
+					id: l,
 					role: "log",
 					"aria-label": W("talk.messages"),
 					"aria-relevant": "additions",
-					children: g.map((t) => Y(hp, {
+					children: v.map((t) => Y(n, {
 						row: t,
 						model: e,
-						whisper: n,
-						author: r,
-						original: i,
-						customer: a
+						whisper: i,
+						author: a,
+						original: o,
+						customer: s
 					}, t.key))
 				}),
-				c
+				u
 			]
 		})
 	});

@@ -1,6 +1,6 @@
-import { Dn as e, G as t, In as n, On as r, Rn as i, Rt as a, Vt as o, Wt as s, an as c, cn as l, n as u, v as d, xn as f } from "./shared.js";
+import { In as e, Qn as t, Sn as n, Un as r, Wn as i, Xt as a, Z as o, er as s, in as c, m as l, n as u, tn as d, yn as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = r({
+var p = i({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -183,7 +183,7 @@ var p = r({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => e(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => r(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -200,17 +200,17 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: n = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = t(s).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: c, nameOf: u }) {
+	let d = l(o).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !n || e.state === n || n === "late" && s || n === "overdue" && !!e.overdue, p = (!i || e.queue === i) && (!a || e.service === a) && (!o || e.agent === o), m = t([
+		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = l([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
 			e.agent && u(e.agent)
 		].filter(Boolean).join(" "));
-		return f && p && (!r || l(e.service) === r) && d.every((e) => m.includes(e));
+		return f && p && (!n || c(e.service) === n) && d.every((e) => m.includes(e));
 	});
 }
 function _(e) {
@@ -240,7 +240,7 @@ var b = [
 	300,
 	600,
 	1800
-], x = new c("localStorage", "holdfast.watch."), S = i(x.get("limit") ?? 120), C = n(() => {
+], x = new f("localStorage", "holdfast.watch."), S = s(x.get("limit") ?? 120), C = t(() => {
 	let e = Number(u.value.limit);
 	return e > 0 ? e : S.value;
 });
@@ -253,7 +253,7 @@ function T(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((d.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((o.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
 		part: Math.min(1, t / C.value),
@@ -280,41 +280,41 @@ function O(e, t, n) {
 }
 var k = class {
 	constructor(e) {
-		l(this, "trend", i({})), l(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+		n(this, "trend", s({})), n(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: e, trend: t }) {
-	let { queues: n, agents: r, open: i, more: o } = e, c = n.reduce((e, t) => e + t.waiting, 0), l = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], u = T(l?.longest_since), m = r.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = n.map(({ queue: e }) => O(t, e, d.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+function A({ board: t, trend: n }) {
+	let { queues: r, agents: i, open: s, more: l } = t, u = r.reduce((e, t) => e + t.waiting, 0), d = r.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(d?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = r.map(({ queue: e }) => O(n, e, o.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
 	return a("dl", {
 		class: "card tiles",
 		children: [
 			a(j, {
 				name: p("tile.line"),
-				value: String(c),
+				value: String(u),
 				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
 			}),
 			a(j, {
 				name: p("tile.longest"),
-				value: l ? f(u.seconds) : "–",
-				more: l ? p("tile.where", {
-					queue: s(l.queue),
-					time: f(C.value)
+				value: d ? e(f.seconds) : "–",
+				more: d ? p("tile.where", {
+					queue: c(d.queue),
+					time: e(C.value)
 				}) : p("tile.nobody"),
-				heat: u.heat
+				heat: f.heat
 			}),
 			a(j, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
-				heat: c > 0 && h.length === 0 ? "hot" : ""
+				heat: u > 0 && h.length === 0 ? "hot" : ""
 			}),
 			a(j, {
 				name: p("tile.open"),
-				value: String(i.length + o.open),
+				value: String(s.length + l.open),
 				more: p("tile.more", { count: g })
 			})
 		]
@@ -335,15 +335,15 @@ function j({ name: e, value: t, more: n, heat: r = "" }) {
 }
 // src/watch/board/unit.ts
 function M(e, t) {
-	let n = o.value;
+	let n = d.value;
 	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => i.has(e);
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
 	return {
 		...e,
 		queues: e.queues.filter(({ queue: e }) => r.has(e)),
 		agents: e.agents.filter(({ agent: e }) => a.has(e)),
-		waiting: e.waiting.filter(s),
-		open: e.open.filter(s)
+		waiting: e.waiting.filter(o),
+		open: e.open.filter(o)
 	};
 }
 export { b as a, T as c, v as d, h as f, O as i, g as l, p as m, A as n, C as o, m as p, k as r, w as s, M as t, _ as u };

@@ -1,6 +1,7 @@
-import { $ as e, Bt as t, Cn as n, Dn as r, Ft as i, Gt as a, I as o, It as s, J as c, K as l, L as u, Mn as d, Mt as f, O as p, On as m, Pt as h, Q as g, Qt as _, R as v, Rt as y, Sn as b, Un as x, V as ee, Vn as S, Wn as C, X as w, Y as T, Z as E, bt as D, cn as O, en as te, et as ne, fn as k, ft as re, gn as A, gt as ie, k as ae, kn as j, lt as M, nn as N, on as oe, pt as se, qt as ce, vt as le, wn as P, wt as F, z as ue, zn as de, zt as I } from "./shared.js";
+import { B as e, En as t, Et as n, G as r, Gn as i, H as a, Jn as o, K as s, Kt as c, Ln as l, N as u, Ot as d, P as f, Pt as p, Qt as m, Rn as h, Sn as g, Un as _, V as v, W as y, Wn as b, Wt as x, Xt as S, Zt as C, an as w, bn as T, bt as ee, fn as E, gn as D, gt as O, h as te, ir as k, jn as A, mn as ne, nt as j, or as M, q as re, qt as ie, rt as ae, sn as oe, sr as N, tr as se, tt as P, u as ce, wt as le, xt as ue, z as F, zn as I } from "./shared.js";
+import { _ as de, v as et } from "./channels.js";
 // src/contacts/i18n.ts
-var L = m({
+var L = b({
 	unnamed: "Unnamed contact",
 	verified: "Verified",
 	unverified: "Unverified",
@@ -59,7 +60,7 @@ var L = m({
 	"merge.current": "This contact",
 	"merge.value": "{name}: value to keep",
 	"merge.go": "Merge"
-}, { de: () => r(() => import("./contacts-de.js"), [], import.meta.url) }), et = [
+}, { de: () => _(() => import("./contacts-de.js"), [], import.meta.url) }), tt = [
 	"identity",
 	"channel",
 	"customer",
@@ -70,12 +71,12 @@ var L = m({
 	"language"
 ];
 function R(e) {
-	let t = e.replace(/^(customer|staff|system)\./, ""), n = et.find((e) => e === t);
+	let t = e.replace(/^(customer|staff|system)\./, ""), n = tt.find((e) => e === t);
 	if (n) return L(`field.${n}`);
 	let r = t.replace(/[._-]+/g, " ").trim();
 	return r.charAt(0).toLocaleUpperCase() + r.slice(1);
 }
-var z = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? L("unnamed"), B = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => j(e)).join(", "), tt = (e, t = {}) => ({
+var z = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? L("unnamed"), B = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => i(e)).join(", "), nt = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
@@ -85,7 +86,7 @@ function V(e, t, n) {
 	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
 }
 var H = ({ record: e }) => e !== void 0 && e.ended === null;
-function nt(e, t = "") {
+function rt(e, t = "") {
 	let n = e.filter(({ record: e }) => e?.session !== t);
 	return [...n.filter(H), ...n.filter((e) => !H(e))];
 }
@@ -94,11 +95,11 @@ var U = [
 	"email",
 	"phone",
 	"customer"
-], rt = ({ key: e, value: t }) => ({
+], it = ({ key: e, value: t }) => ({
 	kind: e,
 	value: t.trim()
-}), W = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(rt);
-function it({ attributes: e, conversation_attributes: t, identifiers: n }) {
+}), W = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(it);
+function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
 	let r = new Map(Object.entries(t).filter(([e, t]) => !V(e, t, n))), i = new Map(Object.entries(e));
 	return [...new Set([
 		"name",
@@ -111,12 +112,12 @@ function it({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function at({ contact: e, profile: t, onClose: n }) {
-	let { current: r } = S(t), i = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function ot({ contact: e, profile: t, onClose: n }) {
+	let { current: i } = k(t), a = i.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), a = d(i), o = d(it(r)), { busy: s, error: c, run: l } = v(), u = async () => {
+	})), s = o(a), c = o(at(i)), { busy: l, error: u, run: d } = v(), f = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -124,82 +125,82 @@ function at({ contact: e, profile: t, onClose: n }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(r.attributes, o.value),
-			add_identifiers: W(a.value, i),
-			remove_identifiers: W(i, a.value)
+			}(i.attributes, c.value),
+			add_identifiers: W(s.value, a),
+			remove_identifiers: W(a, s.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await l(() => e.edit(t))) && n();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await d(() => e.edit(t))) && n();
 	};
-	return y(T, {
+	return S(r, {
 		title: L("edit.title"),
 		action: L("save"),
-		disabled: s.value,
-		error: c.value,
-		onSubmit: () => void u(),
+		disabled: l.value,
+		error: u.value,
+		onSubmit: () => void f(),
 		onClose: n,
-		children: [y(G, {
+		children: [S(G, {
 			kind: "attribute",
-			rows: o.value,
-			onChange: (e) => o.value = e
-		}), y(G, {
+			rows: c.value,
+			onChange: (e) => c.value = e
+		}), S(G, {
 			kind: "identifier",
-			rows: a.value,
-			onChange: (e) => a.value = e
+			rows: s.value,
+			onChange: (e) => s.value = e
 		})]
 	});
 }
-function G({ kind: t, rows: n, onChange: r }) {
-	let i = S(null), a = (e, t) => r(n.map((n, r) => r === e ? {
-		...n,
-		...t
-	} : n));
-	return y("fieldset", {
-		ref: i,
+function G({ kind: e, rows: t, onChange: n }) {
+	let r = k(null), i = (e, r) => n(t.map((t, n) => n === e ? {
+		...t,
+		...r
+	} : t));
+	return S("fieldset", {
+		ref: r,
 		class: "options",
 		children: [
-			y("legend", { children: L(`edit.${t}s`) }),
-			n.map((i, o) => y("div", {
+			S("legend", { children: L(`edit.${e}s`) }),
+			t.map((r, a) => S("div", {
 				class: "contact-row",
 				children: [
-					y(ot, {
-						kind: t,
-						row: i,
-						onChange: (e) => a(o, { key: e })
+					S(st, {
+						kind: e,
+						row: r,
+						onChange: (e) => i(a, { key: e })
 					}),
-					y("input", {
+					S("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": i.isStored ? R(i.key) : L(`edit.${t}Value`),
-						value: i.value,
-						placeholder: i.inherited,
-						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
+						"aria-label": r.isStored ? R(r.key) : L(`edit.${e}Value`),
+						value: r.value,
+						placeholder: r.inherited,
+						onInput: ({ currentTarget: e }) => i(a, { value: e.value })
 					}),
-					y(e, {
+					S(j, {
 						bare: !0,
 						small: !0,
-						icon: M,
-						iconLabel: L("edit.remove", { name: i.value || R(i.key) }),
-						onClick: () => r(n.filter((e) => e !== i))
+						icon: O,
+						iconLabel: L("edit.remove", { name: r.value || R(r.key) }),
+						onClick: () => n(t.filter((e) => e !== r))
 					})
 				]
-			}, o)),
-			y(e, {
+			}, a)),
+			S(j, {
 				bare: !0,
 				small: !0,
-				icon: F,
+				icon: p,
 				onClick: () => {
-					r([...n, {
-						key: t === "identifier" ? U[0] : "",
+					n([...t, {
+						key: e === "identifier" ? U[0] : "",
 						value: ""
-					}]), setTimeout(() => i.current?.querySelector(".contact-row:last-of-type .field")?.focus());
+					}]), setTimeout(() => r.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: L(`edit.${t}Add`)
+				children: L(`edit.${e}Add`)
 			})
 		]
 	});
 }
-function ot({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return y("span", {
+function st({ kind: e, row: t, onChange: n }) {
+	if (t.isStored) return S("span", {
 		class: "cut soft",
 		children: R(t.key)
 	});
@@ -208,100 +209,100 @@ function ot({ kind: e, row: t, onChange: n }) {
 		"aria-label": L(`edit.${e}Key`),
 		value: t.key
 	};
-	return e === "attribute" ? y("input", {
+	return e === "attribute" ? S("input", {
 		...r,
 		required: t.value !== "",
 		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : y("select", {
+	}) : S("select", {
 		...r,
 		onChange: ({ currentTarget: e }) => n(e.value),
-		children: U.map((e) => y("option", {
+		children: U.map((e) => S("option", {
 			value: e,
 			children: R(e)
 		}, e))
 	});
 }
 // src/contacts/search.ts
-var st = 250, ct = 2, K = {
+var ct = 250, lt = 2, K = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
-function q(e) {
-	let t = e.trim(), n = d({
+function q(t) {
+	let n = t.trim(), r = o({
 		q: "",
 		...K
 	});
-	return x(() => {
-		if (t.length < ct) return;
-		let e = !0, r = setTimeout(async () => {
-			let r = await _("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+	return M(() => {
+		if (n.length < lt) return;
+		let t = !0, i = setTimeout(async () => {
+			let i = await E("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
-			}), (e) => ({
+			}), (t) => ({
 				contacts: [],
-				error: u(e)
+				error: e(t)
 			}));
-			e && (n.value = {
-				q: t,
-				...r,
+			t && (r.value = {
+				q: n,
+				...i,
 				isDone: !0
 			});
-		}, st);
+		}, ct);
 		return () => {
-			e = !1, clearTimeout(r);
+			t = !1, clearTimeout(i);
 		};
-	}, [t]), n.value.q === t ? n.value : K;
+	}, [n]), r.value.q === n ? r.value : K;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function lt({ title: e, hint: t, action: n, except: r, onSelect: i, onClose: a }) {
-	let o = d(""), s = d(""), { busy: c, error: l, run: u } = v(), f = q(o.value), p = f.contacts.filter(({ contact_id: e }) => e !== r), m = p.find(({ contact_id: e }) => e === s.value);
-	return y(T, {
+function ut({ title: e, hint: t, action: n, except: i, onSelect: a, onClose: c }) {
+	let l = o(""), u = o(""), { busy: d, error: f, run: p } = v(), m = q(l.value), h = m.contacts.filter(({ contact_id: e }) => e !== i), g = h.find(({ contact_id: e }) => e === u.value);
+	return S(r, {
 		title: e,
 		action: n,
-		disabled: !m || c.value,
-		error: l.value || f.error,
-		onSubmit: () => m && void u(() => i(m)),
-		onClose: a,
+		disabled: !g || d.value,
+		error: f.value || m.error,
+		onSubmit: () => g && void p(() => a(g)),
+		onClose: c,
 		children: [
-			t && y("p", {
+			t && S("p", {
 				class: "soft",
 				children: t
 			}),
-			y(ne, {
+			S(ae, {
 				label: L("find.label"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				onInput: ({ currentTarget: e }) => l.value = e.value
 			}),
-			y("fieldset", {
+			S("fieldset", {
 				class: "options",
-				hidden: p.length === 0,
-				children: [y("legend", {
+				hidden: h.length === 0,
+				children: [S("legend", {
 					class: "unseen",
 					children: L("find.results")
-				}), y("div", {
+				}), S("div", {
 					class: "scrolls",
-					children: p.map((e) => y(w, {
+					children: h.map((e) => S(s, {
 						name: "contact",
 						value: e.contact_id,
-						checked: e === m,
+						checked: e === g,
 						detail: B(e),
-						onSelect: () => s.value = e.contact_id,
+						onSelect: () => u.value = e.contact_id,
 						children: z(e)
 					}, e.contact_id))
 				})]
 			}),
-			y("p", {
+			S("p", {
 				class: "soft",
 				role: "status",
-				children: f.isDone && !f.error && L(p.length ? "find.count" : "find.none", { count: p.length })
+				children: m.isDone && !m.error && L(h.length ? "find.count" : "find.none", { count: h.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function ut({ contact: e, profile: t, other: n, onClose: r }) {
-	let i = d(!1), a = d(new Map()), { busy: o, error: s, run: c } = v(), [l, u] = i.value ? [n, t] : [t, n], f = function(e, t) {
+function dt({ contact: e, profile: t, other: n, onClose: i }) {
+	let a = o(!1), c = o(new Map()), { busy: l, error: u, run: d } = v(), [f, p] = a.value ? [n, t] : [t, n], m = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -312,42 +313,42 @@ function ut({ contact: e, profile: t, other: n, onClose: r }) {
 	}(t.attributes, n.attributes ?? {}).map(({ key: e, values: t }) => ({
 		key: e,
 		values: t,
-		kept: a.value.get(e) ?? t[+!!i.value]
-	})), p = async () => {
-		let t = Object.fromEntries(f.map(({ key: e, kept: t }) => [e, t]));
-		await c(() => e.merge(l.contact_id, u.contact_id, t)) && r();
+		kept: c.value.get(e) ?? t[+!!a.value]
+	})), h = async () => {
+		let t = Object.fromEntries(m.map(({ key: e, kept: t }) => [e, t]));
+		await d(() => e.merge(f.contact_id, p.contact_id, t)) && i();
 	};
-	return y(T, {
+	return S(r, {
 		title: L("merge.title"),
 		action: L("merge.go"),
-		disabled: o.value,
-		error: s.value,
-		onSubmit: () => void p(),
-		onClose: r,
+		disabled: l.value,
+		error: u.value,
+		onSubmit: () => void h(),
+		onClose: i,
 		children: [
-			y("p", {
+			S("p", {
 				class: "soft",
 				children: L("merge.hint")
 			}),
-			y("fieldset", {
+			S("fieldset", {
 				class: "options",
-				children: [y("legend", { children: L("merge.survivor") }), [t, n].map((e) => y(w, {
+				children: [S("legend", { children: L("merge.survivor") }), [t, n].map((e) => S(s, {
 					name: "survivor",
 					value: e.contact_id,
-					checked: e === l,
+					checked: e === f,
 					detail: B(e),
 					status: e === t && L("merge.current"),
-					onSelect: () => i.value = e === n,
+					onSelect: () => a.value = e === n,
 					children: z(e)
 				}, e.contact_id))]
 			}),
-			f.map(({ key: e, values: t, kept: n }) => y("fieldset", {
+			m.map(({ key: e, values: t, kept: n }) => S("fieldset", {
 				class: "options",
-				children: [y("legend", { children: L("merge.value", { name: R(e) }) }), t.map((t) => y(w, {
+				children: [S("legend", { children: L("merge.value", { name: R(e) }) }), t.map((t) => S(s, {
 					name: `value.${e}`,
 					value: t,
 					checked: t === n,
-					onSelect: () => a.value = new Map(a.value).set(e, t),
+					onSelect: () => c.value = new Map(c.value).set(e, t),
 					children: t
 				}, t))]
 			}, e))
@@ -355,14 +356,14 @@ function ut({ contact: e, profile: t, other: n, onClose: r }) {
 	});
 }
 // src/contacts/model.ts
-var dt = 25, en = class {
+var en = 25, tn = class {
 	constructor(e, t = "") {
-		O(this, "through", void 0), O(this, "profile", void 0), O(this, "history", void 0), O(this, "notes", void 0), O(this, "requestedId", void 0), this.requestedId = e, this.through = t;
+		g(this, "through", void 0), g(this, "profile", void 0), g(this, "history", void 0), g(this, "notes", void 0), g(this, "requestedId", void 0), this.requestedId = e, this.through = t;
 		let n = {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new o(() => _("GET /v1/contacts/{contact}", n)), this.history = new o(() => this.readHistory(e, "")), this.notes = new o(() => _("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new F(() => E("GET /v1/contacts/{contact}", n)), this.history = new F(() => this.readHistory(e, "")), this.notes = new F(() => E("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -391,13 +392,13 @@ var dt = 25, en = class {
 		});
 	}
 	async edit(e) {
-		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
+		let n = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await N("PATCH /v1/contacts/{contact}", {
+			await D("PATCH /v1/contacts/{contact}", {
 				...this.target(),
-				header: t,
+				header: n,
 				body: {
-					id: k(),
+					id: t(),
 					...e
 				}
 			});
@@ -410,20 +411,20 @@ var dt = 25, en = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof oe && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof T && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await N("POST /v1/contacts/{contact}/notes", {
+		await D("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: k(),
+				id: t(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await N("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await D("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -431,25 +432,25 @@ var dt = 25, en = class {
 			query: n
 		}), await this.notes.load();
 	}
-	async merge(e, t, n) {
-		let r = {
+	async merge(e, n, r) {
+		let i = {
 			...this.target(),
 			path: { contact: e }
 		};
-		await N("POST /v1/contacts/{contact}/merge", {
-			...r,
+		await D("POST /v1/contacts/{contact}/merge", {
+			...i,
 			body: {
-				id: k(),
-				from: t,
-				values: n
+				id: t(),
+				from: n,
+				values: r
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await N("POST /v1/contacts/{contact}/split", {
+		await D("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: k(),
+				id: t(),
 				member: e
 			}
 		}), await this.load();
@@ -464,416 +465,431 @@ var dt = 25, en = class {
 		let n = {
 			through: this.through,
 			cursor: t,
-			limit: dt
+			limit: en
 		};
-		return _("GET /v1/contacts/{contact}/history", {
+		return E("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
 function J(e, t = "", n = null) {
-	let r = de(() => new en(e, t), [e, t]);
-	return x(() => (r.load(), () => r.cancel()), [r, n]), r;
+	let r = se(() => new tn(e, t), [e, t]);
+	return M(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-async function Y(e, t) {
-	await N("POST /v1/sessions/{session}/identify", {
+async function Y(e, n) {
+	await D("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: k(),
-			contact_id: t
+			id: t(),
+			contact_id: n
 		}
 	});
 }
 // src/contacts/sections/Facts.tsx
 function X({ label: e, children: t }) {
-	return y("div", { children: [y("dt", { children: e }), y("dd", { children: t })] });
+	return S("div", { children: [S("dt", { children: e }), S("dd", { children: t })] });
 }
 function Z({ name: e, value: t }) {
-	return y("div", { children: [y("dt", { children: R(e) }), y("dd", {
+	return S("div", { children: [S("dt", { children: R(e) }), S("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? n(t) : y(p, { text: t })
+		children: /(^|\.)language$/.test(e) ? h(t) : S(u, { text: t })
 	})] });
 }
 function Q({ identifiers: e }) {
-	return y(C, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => y(X, {
+	return S(N, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => S(X, {
 		label: R(e),
-		children: y("span", {
+		children: S("span", {
 			class: "row",
-			children: [y("span", {
+			children: [S("span", {
 				class: "cut grow",
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), y(tn, { verified: r })]
+			}), S(nn, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
-function tn({ verified: e }) {
+function nn({ verified: e }) {
 	let t = L(e ? "verified" : "unverified");
-	return y("span", {
+	return S("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? y(h, {
+		children: e ? S(c, {
 			size: "small",
 			class: "proved"
-		}) : y(f, {
+		}) : S(x, {
 			size: "small",
 			class: "soft"
 		})
 	});
 }
 // src/contacts/sections/History.tsx
-var nn = 4;
-function rn({ contact: t, session: n, selected: r, onOpen: i }) {
-	let a = d(!1), { busy: o, error: s, run: l } = v(), { entries: u = [], cursor: f = null } = t.history.data.value ?? {}, p = nt(u, n);
-	if (p.length === 0 && !f) return null;
-	let m = a.value ? p : p.slice(0, nn);
-	return y("section", {
+var rn = 4;
+function an({ contact: e, session: t, selected: n, onOpen: r }) {
+	let i = o(!1), { busy: a, error: s, run: c } = v(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = rt(l, t);
+	if (d.length === 0 && !u) return null;
+	let f = i.value ? d : d.slice(0, rn);
+	return S("section", {
 		class: "contact-section contact-history",
 		children: [
-			y("h2", { children: [L("history.title"), y("span", {
+			S("h2", { children: [L("history.title"), S("span", {
 				class: "small-text soft",
-				children: f ? `${p.length}+` : p.length
+				children: u ? `${d.length}+` : d.length
 			})] }),
-			y("ul", {
+			S("ul", {
 				class: "past",
-				children: m.map((e) => y("li", { children: [e.record && y(an, {
+				children: f.map((e) => S("li", { children: [e.record && S(on, {
 					entry: e,
 					record: e.record,
-					selected: r,
-					onOpen: i
-				}), e.item && y(sn, {
+					selected: n,
+					onOpen: r
+				}), e.item && S(cn, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(m.length < p.length || f) && y(e, {
+			(f.length < d.length || u) && S(j, {
 				bare: !0,
 				small: !0,
-				disabled: o.value,
+				disabled: a.value,
 				onClick: () => {
-					m.length === p.length && l(() => t.loadOlder()), a.value = !0;
+					f.length === d.length && c(() => e.loadOlder()), i.value = !0;
 				},
 				children: L("showMore")
 			}),
-			y(c, { text: s.value })
+			S(y, { text: s.value })
 		]
 	});
 }
-function an({ entry: e, record: t, selected: n, onOpen: r }) {
-	let { session: i, service: o, disposition: c, last_agent: l } = t, u = [
-		ce(o),
-		c && a(c),
-		l && I(l)
+function on({ entry: e, record: t, selected: n, onOpen: r }) {
+	let { session: i, service: a, disposition: o, last_agent: s, channel: c } = t, l = [
+		oe(a),
+		o && w(o),
+		s && C(s)
 	].filter(Boolean).join(", ");
-	return y("button", {
+	return S("button", {
 		type: "button",
 		"aria-current": n === i ? "true" : void 0,
-		title: u,
+		title: l,
 		onClick: () => r(t),
 		children: [
-			y(s, { size: "small" }),
-			y("span", {
-				class: "cut",
-				children: [H(e) && y("b", { children: [L("history.open"), " "] }), u]
+			S(et, {
+				channel: c,
+				size: "small"
 			}),
-			y($, { at: e.at })
+			S("span", {
+				class: "cut",
+				children: [
+					H(e) && S("b", { children: [L("history.open"), " "] }),
+					S(de, {
+						channel: c,
+						bare: !0
+					}),
+					" ",
+					l
+				]
+			}),
+			S($, { at: e.at })
 		]
 	});
 }
-var on = new Map([["call", le], ["email", D]]);
-function sn({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = d(!1), o = on.get(t) ?? ie;
-	return y(C, { children: [y("button", {
+var sn = new Map([["call", n], ["email", d]]);
+function cn({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
+	let a = o(!1), s = sn.get(t) ?? le;
+	return S(N, { children: [S("button", {
 		type: "button",
 		"aria-expanded": a.value,
 		onClick: () => a.value = !a.value,
 		children: [
-			y(o, { size: "small" }),
-			y("span", {
+			S(s, { size: "small" }),
+			S("span", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			y($, { at: e })
+			S($, { at: e })
 		]
-	}), a.value && y("p", {
+	}), a.value && S("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: y(p, { text: [
+		children: S(u, { text: [
 			`${R(t)}: ${n}`,
 			r,
 			i
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var $ = ({ at: e }) => y("time", {
+var $ = ({ at: e }) => S("time", {
 	dateTime: e,
-	title: b(e),
-	children: P(e)
+	title: l(e),
+	children: I(e)
 });
 // src/contacts/sections/Links.tsx
-function cn({ session: e, revision: t }) {
-	let { data: n } = ue(() => _("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return n.value?.links.length ? y("div", {
+function ln({ session: e, revision: t }) {
+	let { data: n } = a(() => E("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
+	return n.value?.links.length ? S("div", {
 		class: "contact-links",
-		children: [n.value.links.map(({ name: e, title: t, url: n }) => y("a", {
+		children: [n.value.links.map(({ name: e, title: t, url: n }) => S("a", {
 			class: "button low",
 			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [y(se, { size: "small" }), y("span", {
+			children: [S(ue, { size: "small" }), S("span", {
 				class: "cut",
 				children: t
 			})]
-		}, e)), !n.value.verified && y("p", {
+		}, e)), !n.value.verified && S("p", {
 			class: "row small-text",
-			children: [y(i, { size: "small" }), L("links.unverified")]
+			children: [S(ie, { size: "small" }), L("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
-var ln = 2;
-function un({ contact: t, readOnly: n }) {
-	let r = d(!1), i = d(!1), { busy: a, error: o, run: s } = v(), l = t.notes.data.value?.notes;
-	if (!l || n && l.length === 0) return null;
-	let u = i.value ? l : l.slice(0, ln);
-	return y("section", {
+var un = 2;
+function dn({ contact: e, readOnly: t }) {
+	let n = o(!1), r = o(!1), { busy: i, error: a, run: s } = v(), c = e.notes.data.value?.notes;
+	if (!c || t && c.length === 0) return null;
+	let l = r.value ? c : c.slice(0, un);
+	return S("section", {
 		class: "contact-section contact-notes",
 		children: [
-			y("h2", { children: [L("notes.title"), !n && !r.value && y(e, {
+			S("h2", { children: [L("notes.title"), !t && !n.value && S(j, {
 				bare: !0,
 				small: !0,
-				icon: F,
+				icon: p,
 				"aria-label": L("notes.addLong"),
-				onClick: () => r.value = !0,
+				onClick: () => n.value = !0,
 				children: L("notes.add")
 			})] }),
-			r.value && y(er, {
-				busy: a.value,
-				onSave: async (e) => {
-					(!e || await s(() => t.addNote(e))) && (r.value = !1);
+			n.value && S(tr, {
+				busy: i.value,
+				onSave: async (t) => {
+					(!t || await s(() => e.addNote(t))) && (n.value = !1);
 				},
-				onCancel: () => r.value = !1
+				onCancel: () => n.value = !1
 			}),
-			y(c, { text: o.value }),
-			u.map((e) => y(dn, {
-				note: e,
-				onDelete: e.deletable && !n ? () => void s(() => t.deleteNote(e.note_id)) : null
-			}, e.note_id)),
-			u.length < l.length && y(e, {
+			S(y, { text: a.value }),
+			l.map((n) => S(er, {
+				note: n,
+				onDelete: n.deletable && !t ? () => void s(() => e.deleteNote(n.note_id)) : null
+			}, n.note_id)),
+			l.length < c.length && S(j, {
 				bare: !0,
 				small: !0,
-				onClick: () => i.value = !0,
+				onClick: () => r.value = !0,
 				children: L("showMore")
 			})
 		]
 	});
 }
-function dn({ note: { text: t, author: n, at: r }, onDelete: i }) {
-	let a = d(!1), o = n.startsWith("agent:") ? I(n.slice(6)) : n.replace(/^key:/, "");
-	return y("div", {
+function er({ note: { text: e, author: t, at: n }, onDelete: r }) {
+	let i = o(!1), a = t.startsWith("agent:") ? C(t.slice(6)) : t.replace(/^key:/, "");
+	return S("div", {
 		class: "saved-note",
-		children: [y(ae, {
-			text: t,
+		children: [S(f, {
+			text: e,
 			markdown: !0
-		}), y("div", {
+		}), S("div", {
 			class: "row",
-			children: [y("span", {
+			children: [S("span", {
 				class: "small-text soft grow",
 				children: [
-					o,
+					a,
 					", ",
-					P(r)
+					I(n)
 				]
-			}), i && y(e, {
+			}), r && S(j, {
 				small: !0,
-				...a.value ? {} : {
+				...i.value ? {} : {
 					bare: !0,
-					icon: M,
+					icon: O,
 					iconLabel: L("notes.delete")
 				},
-				onClick: a.value ? i : () => a.value = !0,
-				onBlur: () => a.value = !1,
-				children: a.value && L("notes.confirm")
+				onClick: i.value ? r : () => i.value = !0,
+				onBlur: () => i.value = !1,
+				children: i.value && L("notes.confirm")
 			})]
 		})]
 	});
 }
-function er({ busy: t, onSave: n, onCancel: r }) {
-	let i = S(null);
-	return x(() => i.current?.focus(), []), y("form", {
+function tr({ busy: e, onSave: t, onCancel: n }) {
+	let r = k(null);
+	return M(() => r.current?.focus(), []), S("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), n(i.current?.value.trim() ?? "");
+			e.preventDefault(), t(r.current?.value.trim() ?? "");
 		},
-		children: [y("textarea", {
-			ref: i,
+		children: [S("textarea", {
+			ref: r,
 			class: "field",
 			rows: 2,
 			dir: "auto",
 			"aria-label": L("notes.text")
-		}), y("div", {
+		}), S("div", {
 			class: "row",
-			children: [y(e, {
+			children: [S(j, {
 				type: "submit",
 				small: !0,
-				disabled: t,
+				disabled: e,
 				children: L("save")
-			}), y(e, {
+			}), S(j, {
 				bare: !0,
 				small: !0,
-				onClick: r,
+				onClick: n,
 				children: A("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
-function tr({ title: t, contacts: n, action: r, onSelect: i, disabled: a }) {
-	return n.length === 0 ? null : y("section", {
+function nr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
+	return t.length === 0 ? null : S("section", {
 		class: "contact-section",
-		children: [y("h2", { children: t }), y("ul", {
+		children: [S("h2", { children: e }), S("ul", {
 			class: "contact-list",
-			"aria-label": t,
-			children: n.map((t) => y("li", {
+			"aria-label": e,
+			children: t.map((e) => S("li", {
 				class: "row",
-				children: [y("div", {
+				children: [S("div", {
 					class: "grow",
-					children: [y("p", {
+					children: [S("p", {
 						class: "cut",
 						dir: "auto",
-						children: z(t)
-					}), y("p", {
+						children: z(e)
+					}), S("p", {
 						class: "cut small-text soft",
-						children: B(t)
+						children: B(e)
 					})]
-				}), i && y(e, {
+				}), r && S(j, {
 					small: !0,
-					disabled: a,
-					"aria-label": `${r}: ${z(t)}`,
-					onClick: () => i(t),
-					children: r
+					disabled: i,
+					"aria-label": `${n}: ${z(e)}`,
+					onClick: () => r(e),
+					children: n
 				})]
-			}, t.contact_id))
+			}, e.contact_id))
 		})]
 	});
 }
 // src/contacts/ContactPanel.tsx
-function nr({ contact: n, conversation: r, status: i, readOnly: a = !1, selected: o, onOpen: s, children: f }) {
-	let p = d(null), { busy: m, error: h, run: _ } = v(), { value: b } = n.profile.data, { value: x } = n.profile.problem, S = b?.identifiers ?? [], w = b ? tt(b, r?.attributes) : r?.attributes ?? {}, T = b?.attributes.name ?? r?.name ?? (b ? z(b) : ""), E = Object.entries(w).filter(([e, t]) => (e !== "name" || t !== T) && !V(e, t, S)), D = b !== null && !a, O = (e) => () => p.value = e;
-	return y(C, { children: [
-		y("section", {
+function rr({ contact: t, conversation: n, status: r, actions: i, readOnly: a = !1, selected: s, onOpen: c, children: l }) {
+	let u = o(null), { busy: d, error: f, run: p } = v(), { value: h } = t.profile.data, { value: g } = t.profile.problem, _ = h?.identifiers ?? [], b = h ? nt(h, n?.attributes) : n?.attributes ?? {}, x = h?.attributes.name ?? n?.name ?? (h ? z(h) : ""), C = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== x) && !V(e, t, _)), w = h !== null && !a, T = (e) => () => u.value = e;
+	return S(N, { children: [
+		S("section", {
 			class: "contact-section contact-profile",
-			"data-contact": b?.contact_id,
+			"data-contact": h?.contact_id,
 			children: [
-				y("div", {
+				S("div", {
 					class: "row who",
 					children: [
-						y(g, {
-							name: T,
+						S(P, {
+							name: x,
 							class: "big"
 						}),
-						y("div", {
+						S("div", {
 							class: "grow",
-							children: [y("h2", {
+							children: [S("h2", {
 								dir: "auto",
-								children: T
-							}), i]
+								children: x
+							}), r]
 						}),
-						D && y(l, {
+						w && S(te, {
 							label: L("menu"),
-							icon: re,
+							icon: ee,
 							children: [
-								y(e, {
+								S(j, {
 									bare: !0,
-									onClick: O("edit"),
+									onClick: T("edit"),
 									children: L("edit.title")
 								}),
-								y(e, {
+								S(j, {
 									bare: !0,
-									onClick: O("find"),
+									onClick: T("find"),
 									children: L("merge.find")
 								}),
-								r && y(e, {
+								n && S(j, {
 									bare: !0,
-									onClick: O("link"),
+									onClick: T("link"),
 									children: L("link.title")
 								})
 							]
 						})
 					]
 				}),
-				y("dl", {
+				S("div", {
+					class: "contact-actions",
+					children: i
+				}),
+				S("dl", {
 					class: "facts",
 					children: [
-						y(Q, { identifiers: S }),
-						E.map(([e, t]) => y(Z, {
+						S(Q, { identifiers: _ }),
+						C.map(([e, t]) => S(Z, {
 							name: e,
 							value: t
 						}, e)),
-						f
+						l
 					]
 				}),
-				y(ee, {
+				S(ce, {
 					label: L("tags.title"),
 					addLabel: L("tags.add"),
-					tags: b?.tags ?? [],
-					available: t(r?.unit),
-					onChange: D ? (e) => void _(() => n.changeTags(e)) : void 0
+					tags: h?.tags ?? [],
+					available: m(n?.unit),
+					onChange: w ? (e) => void p(() => t.changeTags(e)) : void 0
 				}),
-				r && y(cn, {
-					session: r.session,
-					revision: r.revision
+				n && S(ln, {
+					session: n.session,
+					revision: n.revision
 				}),
-				y(c, { text: h.value || (x && !a ? u(x) : "") })
+				S(y, { text: f.value || (g && !a ? e(g) : "") })
 			]
 		}),
-		y(tr, {
+		S(nr, {
 			title: L("duplicates.title"),
-			contacts: b?.duplicates ?? [],
+			contacts: h?.duplicates ?? [],
 			action: L("merge.go"),
-			onSelect: D ? (e) => p.value = { merge: e } : null
+			onSelect: w ? (e) => u.value = { merge: e } : null
 		}),
-		y(tr, {
+		S(nr, {
 			title: L("members.title"),
-			contacts: b?.members ?? [],
+			contacts: h?.members ?? [],
 			action: L("members.split"),
-			disabled: m.value,
-			onSelect: D ? (e) => void _(() => n.split(e.contact_id)) : null
+			disabled: d.value,
+			onSelect: w ? (e) => void p(() => t.split(e.contact_id)) : null
 		}),
-		y(rn, {
-			contact: n,
-			session: r?.session,
-			selected: o,
-			onOpen: s
+		S(an, {
+			contact: t,
+			session: n?.session,
+			selected: s,
+			onOpen: c
 		}),
-		y(un, {
-			contact: n,
+		S(dn, {
+			contact: t,
 			readOnly: a
 		}),
-		y(rr, {
-			contact: n,
-			conversation: r,
-			open: p.value,
-			onChange: (e) => p.value = e
+		S(ir, {
+			contact: t,
+			conversation: n,
+			open: u.value,
+			onChange: (e) => u.value = e
 		})
 	] });
 }
-function rr({ contact: e, conversation: t, open: n, onChange: r }) {
+function ir({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return y(at, {
+	if (n === "edit") return S(ot, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return y(ut, {
+	if (typeof n == "object") return S(dt, {
 		contact: e,
 		profile: i,
 		other: n.merge,
@@ -882,7 +898,7 @@ function rr({ contact: e, conversation: t, open: n, onChange: r }) {
 	let o = async ({ contact_id: e }) => {
 		t && await Y(t.session, e), t?.onLinked?.(e), a();
 	}, s = n === "link";
-	return y(lt, {
+	return S(ut, {
 		title: L(s ? "link.title" : "merge.find"),
 		hint: s ? L("link.hint") : "",
 		action: L(s ? "link.go" : "merge.next"),
@@ -892,72 +908,81 @@ function rr({ contact: e, conversation: t, open: n, onChange: r }) {
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function ir({ summary: t, conversation: n, onOpen: r, onClose: i }) {
-	let { busy: a, error: o, run: s } = v(), l = async (e) => {
-		await s(() => Y(e, t.contact_id)) && i();
+function ar({ summary: e, conversation: t, actions: n, onOpen: r, onClose: a }) {
+	let { busy: o, error: s, run: c } = v(), l = async (t) => {
+		await c(() => Y(t, e.contact_id)) && a();
 	};
-	return y(E, {
-		label: z(t),
+	return S(re, {
+		label: z(e),
 		class: "form-dialog contact-dialog",
-		onClose: i,
-		children: [te.value ? y(ar, {
-			id: t.contact_id,
+		onClose: a,
+		children: [ne.value ? S(or, {
+			id: e.contact_id,
+			actions: n,
 			onOpen: r
-		}) : y(or, { summary: t }), y("div", {
+		}) : S(sr, {
+			summary: e,
+			actions: n
+		}), S("div", {
 			class: "contact-section",
-			children: [y(c, { text: o.value }), y("div", {
+			children: [S(y, { text: s.value }), S("div", {
 				class: "row actions",
-				children: [y(e, {
-					onClick: i,
+				children: [S(j, {
+					onClick: a,
 					children: A("form.close")
-				}), n && y(e, {
-					disabled: a.value,
-					onClick: () => void l(n.session),
-					children: y("span", {
+				}), t && S(j, {
+					disabled: o.value,
+					onClick: () => void l(t.session),
+					children: S("span", {
 						class: "cut",
-						children: L("link.named", { name: j(n.name) })
+						children: L("link.named", { name: i(t.name) })
 					})
 				})]
 			})]
 		})]
 	});
 }
-function ar({ id: e, onOpen: t }) {
-	return y(nr, {
+function or({ id: e, actions: t, onOpen: n }) {
+	return S(rr, {
 		contact: J(e),
-		onOpen: t
+		actions: t,
+		onOpen: n
 	});
 }
-function or({ summary: e }) {
-	let t = z(e);
-	return y("section", {
+function sr({ summary: e, actions: t }) {
+	let n = z(e);
+	return S("section", {
 		class: "contact-section",
 		children: [
-			y("div", {
+			S("div", {
 				class: "row who",
-				children: [y(g, {
-					name: t,
+				children: [S(P, {
+					name: n,
 					class: "big"
-				}), y("div", {
+				}), S("div", {
 					class: "grow",
-					children: [y("h2", {
+					children: [S("h2", {
 						dir: "auto",
-						children: t
-					}), y("p", {
+						children: n
+					}), S("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(j).join(", ")
+						children: e.names.slice(1).map(i).join(", ")
 					})]
 				})]
 			}),
-			y("dl", {
-				class: "facts",
-				children: y(Q, { identifiers: e.identifiers })
+			S("div", {
+				class: "contact-actions",
+				children: t
 			}),
-			y("p", {
+			S("dl", {
+				class: "facts",
+				children: S(Q, { identifiers: e.identifiers })
+			}),
+			S("p", {
 				class: "small-text soft",
 				children: L("summaryOnly")
 			})
 		]
 	});
 }
-export { J as a, z as c, X as i, nr as n, q as o, Z as r, B as s, ir as t };
+export { J as a, z as c, X as i, rr as n, q as o, Z as r, B as s, ar as t };

@@ -1,7 +1,8 @@
-import { $ as e, A as t, At as n, B as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, Ft as g, G as _, Gn as v, Gt as y, H as b, Hn as ee, Ht as x, I as te, In as S, It as ne, Jt as re, K as ie, Kt as ae, L as oe, Ln as C, Lt as se, M as ce, Mn as w, Mt as le, N as ue, Nn as de, Nt as et, On as tt, Ot as nt, P as rt, Pn as it, Pt as at, Q as ot, Qt as T, R as st, Rn as E, Rt as D, S as ct, St as lt, T as ut, Tn as dt, Tt as en, U as tn, Un as O, Ut as nn, V as rn, Vn as k, Vt as A, W as an, Wn as j, Wt as M, X as on, Xt as sn, Y as cn, Z as ln, Zt as un, _ as dn, _n as er, a as tr, an as nr, at as rr, b as ir, bn as ar, c as or, cn as N, ct as P, d as sr, et as F, f as cr, fn as lr, g as ur, gn as dr, gt as ei, h as ti, hn as ni, ht as ri, i as ii, it as ai, j as oi, jn as si, jt as ci, k as li, kn as I, kt as ui, l as di, ln as ea, lt as L, nn as ta, nt as na, o as ra, on as ia, ot as aa, p as oa, q as sa, qt as R, r as ca, rn as la, rt as ua, s as da, tn as z, tt as eo, u as to, ut as no, v as B, vn as ro, w as io, wn as ao, wt as oo, x as so, xn as V, xt as co, y as H, yn as U, yt as lo, z as uo, zn as W, zt as G } from "./shared.js";
-import { a as es, c as ts, i as ns, n as rs, o as is, r as as, s as os, t as ss } from "./contacts.js";
+import { $ as e, $n as t, A as n, An as r, At as i, B as a, Bn as o, Cn as s, Ct as c, D as l, Dt as u, En as d, F as f, Fn as p, G as m, Gn as h, Gt as g, H as _, Hn as v, Ht as y, I as b, In as x, It as S, J as ee, Jn as C, Jt as w, K as T, Kt as E, L as te, Lt as ne, M as re, Mn as ie, Nn as ae, O as oe, P as se, Pn as D, Pt as ce, Q as le, Qn as O, Qt as ue, R as de, Rt as fe, Sn as k, T as pe, U as me, Un as he, Ut as ge, V as _e, Vt as et, Wn as tt, Wt as nt, X as rt, Xn as it, Xt as A, Y as at, Yn as ot, Yt as st, Z as j, Zn as ct, Zt as M, _n as lt, a as ut, an as N, ar as dt, at as ft, bn as pt, c as mt, cn as ht, cr as gt, ct as _t, d as en, dn as tn, er as P, et as nn, f as rn, fn as F, ft as an, g as on, gn as sn, gt as I, h as cn, hn as L, ht as ln, i as un, in as R, ir as z, it as dn, j as fn, jn as pn, jt as mn, k as hn, kt as gn, lt as _n, m as er, nn as B, nr as tr, nt as V, o as nr, on as rr, or as H, ot as ir, p as ar, q as or, qn as sr, qt as cr, r as lr, rn as ur, rt as U, s as dr, sn as fr, sr as W, tn as G, tr as K, tt as pr, u as mr, un as hr, ut as gr, v as _r, vt as ei, wt as ti, y as ni, yn as ri, z as ii, zn as ai, zt as oi } from "./shared.js";
+import { _ as q, a as si, c as ci, d as li, f as ui, g as di, h as fi, l as pi, m as mi, n as hi, o as gi, p as _i, r as ea, s as ta, t as na, u as ra, v as ia } from "./channels.js";
+import { a as aa, c as oa, i as sa, n as ca, o as la, r as ua, s as da, t as fa } from "./contacts.js";
 // src/desk/i18n.ts
-var K = tt({
+var J = tt({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -248,7 +249,7 @@ var K = tt({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => l(() => import("./desk-de.js"), [], import.meta.url) }), q = (e) => e || K("customer.unknown"), J = {
+}, { de: () => he(() => import("./desk-de.js"), [], import.meta.url) }), Y = (e) => e || J("customer.unknown"), pa = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -267,170 +268,174 @@ var K = tt({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, cs = [
+}, ma = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], ls = new nr("localStorage", "holdfast.desk."), us = E(ls.get("keys") ?? {}), Y = (e) => us.value[e] ?? J[e];
-function ds(e, t) {
-	let n = Object.keys(J);
-	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
-	let { [e]: r, ...i } = us.value;
-	return us.value = t && t !== J[e] ? {
+], ha = new ri("localStorage", "holdfast.desk."), ga = P(ha.get("keys") ?? {}), X = (e) => ga.value[e] ?? pa[e];
+function _a(e, t) {
+	let n = Object.keys(pa);
+	if (t && n.some((n) => n !== e && X(n) === t)) return !1;
+	let { [e]: r, ...i } = ga.value;
+	return ga.value = t && t !== pa[e] ? {
 		...i,
 		[e]: t
-	} : i, ls.set("keys", us.value), !0;
+	} : i, ha.set("keys", ga.value), !0;
 }
-var ec = {
+var eo = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function tc({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function to({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ec[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = eo[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function nc(e) {
-	let t = tc(e);
+function no(e) {
+	let t = to(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(J).find((e) => Y(e) === t);
+	let r = Object.keys(pa).find((e) => X(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function rc({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return K("why.preferred");
-	let i = re(r);
+function ro({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return J("why.preferred");
+	let i = ht(r);
 	return [
-		t > 1 ? K("why.first", {
+		t > 1 ? J("why.first", {
 			count: t,
-			idle: V(n)
-		}) : K("why.only"),
-		i && K("why.skills", { skills: i }),
-		e > 1 && K("why.expanded", { tier: e })
+			idle: x(n)
+		}) : J("why.only"),
+		i && J("why.skills", { skills: i }),
+		e > 1 && J("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function X({ mode: e, from: t, nick: n }, r) {
-	return e ? K(`offer.${e}`, { name: t ? I(G(t)) : K("offer.colleague") }) : K(r, { name: r === "title.offer" ? q(n) : I(q(n)) });
+function io({ mode: e, from: t, nick: n }, r) {
+	return e ? J(`offer.${e}`, { name: t ? h(M(t)) : J("offer.colleague") }) : J(r, { name: r === "title.offer" ? Y(n) : h(Y(n)) });
 }
-function ic({ offer: t, rings: n, onAccept: r, onDecline: i }) {
-	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m } = t, h = t.note || t.summary || t.first, g = Date.parse(d), _ = Math.max(0, Math.ceil((g - B.value) / 1e3)), v = q(a), y = [o && R(o), M(s)].filter((e, t, n) => e && n.indexOf(e) === t), b = u.map(G).join(", "), ee = D("span", {
+function ao({ offer: e, rings: t, onAccept: n, onDecline: r }) {
+	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: l = [], deadline: u, heard: d, mode: f, reasons: p, channel: m } = e, g = e.note || e.summary || e.first, _ = Date.parse(u), v = Math.max(0, Math.ceil((_ - j.value) / 1e3)), y = Y(i), b = [a && fr(a), R(o)].filter((e, t, n) => e && n.indexOf(e) === t), S = l.map(M).join(", "), ee = A("span", {
 		class: "left",
-		children: [_, D("span", {
+		children: [v, A("span", {
 			class: "unseen",
-			children: [" ", K("offer.left")]
+			children: [" ", J("offer.left")]
 		})]
-	}), x = D("div", {
+	}), C = A("div", {
 		class: "tide",
-		style: { "--t": (g - B.value) / Math.max(1, g - f) }
+		style: { "--t": (_ - j.value) / Math.max(1, _ - d) }
 	});
-	return n ? D("li", {
-		class: `offer rings ${p || m ? "explained" : ""}`,
-		"data-reservation": t.reservation,
+	return t ? A("li", {
+		class: `offer rings ${f || p ? "explained" : ""}`,
+		"data-reservation": e.reservation,
 		children: [
-			D("div", {
+			A("div", {
 				class: "row",
-				children: [D("div", {
+				children: [A("div", {
 					class: "grow",
-					children: [D("b", {
+					children: [A("b", {
 						dir: "auto",
-						children: v
-					}), D("p", {
+						children: y
+					}), A("p", {
 						class: "row small-text soft",
-						children: [D(ne, { size: "small" }), D("span", {
+						children: [m ? A(q, { channel: m }) : A(w, { size: "small" }), A("span", {
 							class: "cut",
-							children: y.join(", ")
+							children: b.join(", ")
 						})]
 					})]
 				}), ee]
 			}),
-			p && D("b", { children: X(t, "title.offer") }),
-			h && D("p", {
+			f && A("b", { children: io(e, "title.offer") }),
+			g && A("p", {
 				class: "first",
 				dir: "auto",
-				title: h,
-				children: h
+				title: g,
+				children: g
 			}),
-			l && D("p", {
+			c && A("p", {
 				class: "small-text",
-				children: K("offer.afterwards")
+				children: J("offer.afterwards")
 			}),
-			!l && !p && (c || b) && D("p", {
+			!c && !f && (s || S) && A("p", {
 				class: "small-text soft",
 				children: [
-					c && K("offer.waits", { time: V(H(c)) }),
+					s && J("offer.waits", { time: x(le(s)) }),
 					" ",
-					b && K("offer.before", { names: I(b) })
+					S && J("offer.before", { names: h(S) })
 				]
 			}),
-			m && !p && D("p", {
+			p && !f && A("p", {
 				class: "small-text soft why-me",
 				children: [
-					D("b", { children: K("why.title") }),
+					A("b", { children: J("why.title") }),
 					" ",
-					rc(m)
+					ro(p)
 				]
 			}),
-			D("div", {
+			A("div", {
 				class: "row",
-				children: [D(e, {
+				children: [A(V, {
 					primary: !0,
 					class: "grow",
-					onClick: r,
+					onClick: n,
 					children: [
-						K("offer.accept"),
+						J("offer.accept"),
 						" ",
-						D("kbd", { children: Y("accept") })
+						A("kbd", { children: X("accept") })
 					]
-				}), D(e, {
-					onClick: i,
-					children: K("offer.decline")
+				}), A(V, {
+					onClick: r,
+					children: J("offer.decline")
 				})]
 			}),
-			x
+			C
 		]
-	}) : D("li", {
+	}) : A("li", {
 		class: "offer brief",
-		"data-reservation": t.reservation,
+		"data-reservation": e.reservation,
 		children: [
-			D("b", {
+			A("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [y.join(", "), h].filter(Boolean).join("\n"),
-				children: p ? `${K(`invite.${p}`)}: ${v}` : v
+				title: [b.join(", "), g].filter(Boolean).join("\n"),
+				children: f ? `${J(`invite.${f}`)}: ${y}` : y
+			}),
+			A(q, {
+				channel: m,
+				bare: !0
 			}),
 			ee,
-			D(e, {
+			A(V, {
 				small: !0,
-				"aria-label": K("offer.acceptWhom", { name: v }),
-				onClick: r,
-				children: K("offer.accept")
+				"aria-label": J("offer.acceptWhom", { name: y }),
+				onClick: n,
+				children: J("offer.accept")
 			}),
-			D(e, {
+			A(V, {
 				bare: !0,
 				small: !0,
-				iconLabel: K("offer.declineWhom", { name: v }),
-				icon: L,
-				onClick: i
+				iconLabel: J("offer.declineWhom", { name: y }),
+				icon: I,
+				onClick: r
 			}),
-			x
+			C
 		]
 	});
 }
-function ac(e, t, n) {
+function oo(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -460,7 +465,7 @@ function ac(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var oc = {
+var so = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -470,6 +475,7 @@ var oc = {
 	phase: "taking",
 	isClosed: !1,
 	service: "",
+	channel: "",
 	queue: "",
 	unit: "",
 	thread: "",
@@ -489,34 +495,51 @@ var oc = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, sc = (e) => e.overdue !== null && Z(e);
-function cc(e, t, n) {
+}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, co = (e) => e.overdue !== null && Z(e);
+function lo(e, t, n) {
 	switch (t.type) {
 		case "created": {
-			let { service: e, contact: n = {}, data: r = {}, identity: i = "", unit: a = "", thread: o = "" } = t;
+			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...oc,
+				...so,
 				service: e,
-				unit: a,
-				thread: o,
-				contact: n,
-				data: r,
-				identity: i,
+				channel: n,
+				unit: o,
+				thread: s,
+				contact: r,
+				data: i,
+				identity: a,
 				since: t.at
 			};
 		}
-		case "joined": return el(e, t.party, n);
-		case "left": return tl(e, t, n);
+		case "joined": return ho(e, t.party, n);
+		case "left": return go(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: al(e.here, t.party, { away: t.type === "away" })
+			here: ns(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return nl(e, t);
-		case "notice": return il(e, t);
+		case "message": return _o(e, t);
+		case "notice": return ts(e, t);
+		case "attachment_pending": return _o(e, {
+			...t,
+			type: "message",
+			text: t.name ?? ""
+		});
+		case "message_edited": return fo(e, t.of, t.text);
+		case "message_deleted": return fo(e, t.of, "");
+		case "reaction": return t.emoji ? {
+			...e,
+			last: {
+				seq: t.seq,
+				text: t.emoji,
+				at: t.at,
+				by: t.by ?? 0
+			}
+		} : e;
 		case "data": return {
 			...e,
-			data: ol(e.data, t.set, t.removed)
+			data: rs(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -530,7 +553,7 @@ function cc(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return uc(e, t, n);
+		case "assigned": return po(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -552,9 +575,9 @@ function cc(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? lc(r, t.at) : r;
+			return t.agent === n ? uo(r, t.at) : r;
 		}
-		case "stopped": return lc(e, t.at);
+		case "stopped": return uo(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -564,18 +587,24 @@ function cc(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return dc(e, t, n);
+		case "reply_deadline_missed": return mo(e, t, n);
 		default: return t.type, e;
 	}
 }
-var lc = (e, t) => e.phase === "done" ? e : {
+var uo = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-};
-function uc(e, t, n) {
+}, fo = (e, t, n) => e.last && e.last.seq === t ? {
+	...e,
+	last: {
+		...e.last,
+		text: n
+	}
+} : e;
+function po(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -585,10 +614,10 @@ function uc(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function dc(e, t, n) {
+function mo(e, t, n) {
 	let r = {
 		...e,
-		...ac(e, t, n)
+		...oo(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -597,9 +626,9 @@ function dc(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? lc(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? uo(r, t.at) : r;
 }
-function el(e, t, n) {
+function ho(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -617,83 +646,86 @@ function el(e, t, n) {
 		here: r
 	};
 }
-function tl(e, { party: t, reason: n, at: r }, i) {
+function go(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? lc(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? uo(o, r) : o;
 }
-function nl(e, t) {
-	let n = rl(e, t);
+function _o(e, t) {
+	let n = es(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
 		since: e.since
 	};
-	let { by: r = 0, text: i, at: a } = t;
+	let { seq: r, by: i = 0, text: a, at: o } = t;
 	return {
 		...n,
 		last: {
-			text: i,
-			at: a,
-			by: r
+			seq: r,
+			text: a,
+			at: o,
+			by: i
 		},
-		since: r === e.me ? null : e.since ?? a
+		since: i === e.me ? null : e.since ?? o
 	};
 }
-function rl(e, { by: t = 0, text: n, at: r, audience: i }) {
-	if (i !== void 0 && i !== "all") return e;
-	let a = e.here.get(t), o = {
+function es(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+	if (a !== void 0 && a !== "all") return e;
+	let s = e.here.get(n), c = {
 		...e,
 		closesAt: null,
 		last: {
-			text: n,
-			at: r,
-			by: t
+			seq: t,
+			text: r,
+			at: i,
+			by: n
 		}
 	};
-	return t === e.customer && t ? {
-		...o,
-		since: e.since ?? r
-	} : a?.role === "agent" || a?.role === "supervisor" ? {
-		...o,
+	return n === e.customer && n ? {
+		...c,
+		since: e.since ?? i
+	} : o || s?.role === "agent" || s?.role === "supervisor" ? {
+		...c,
 		since: null,
 		overdue: null
 	} : e;
 }
-function il(e, t) {
+function ts(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file") return nl(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : fo(e, t.attachment, t.name);
+	if (t.kind === "file") return _o(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return d(t) ? {
+	if (t.kind !== "nick") return fn(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = al(e.here, n, { nick: r });
+	let { nick: r } = t, i = ns(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function al(e, t, n) {
+function ns(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function ol(e, t = {}, n = []) {
+function rs(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -702,51 +734,51 @@ function ol(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var sl = E(document.hasFocus()), cl = () => {
-	sl.value = document.hasFocus();
+var is = P(document.hasFocus()), as = () => {
+	is.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, cl);
-document.addEventListener("visibilitychange", cl);
+for (let e of ["focus", "blur"]) window.addEventListener(e, as);
+document.addEventListener("visibilitychange", as);
 // src/desk/alarm/bell.ts
-var ll = 3, ul = 120, dl = [[659, 0], [880, .16]], eu = E(!1), Q = null;
-function tu() {
+var os = 3, ss = 120, cs = [[659, 0], [880, .16]], ls = P(!1), Q = null;
+function us() {
 	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
 	let { state: e } = Q;
 	Q.resume().then(() => {
-		eu.value = !1;
-	}), eu.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+		ls.value = !1;
+	}), ls.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function nu(e, t, n) {
+function ds(e, t, n) {
 	if (!Q) return null;
 	let r = Q.createOscillator(), i = Q.createGain();
 	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
 }
-function ru(e, t) {
-	tu();
+function fs(e, t) {
+	us();
 	let n = Q?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ul); i += ll) for (let [e, a] of dl) r.push(nu(n + i + a, e, t));
+	for (let i = 0; i < Math.min(Math.max(e, 1), ss); i += os) for (let [e, a] of cs) r.push(ds(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function iu(e) {
-	tu(), nu(Q?.currentTime ?? 0, 587, e / 2);
+function ps(e) {
+	us(), ds(Q?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var au = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${se}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, ou = {
-	calm: au("#0b5f74", "#fff"),
-	unread: au("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: au("#d23a2b", "#fff")
+var ms = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${st}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, hs = {
+	calm: ms("#0b5f74", "#fff"),
+	unread: ms("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: ms("#d23a2b", "#fff")
 };
-function su(e, t) {
+function gs(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== ou[e] && (n.href = ou[e]);
+	n && n.href !== hs[e] && (n.href = hs[e]);
 }
 // src/desk/alarm/tabs.ts
-var cu = class {
+var _s = class {
 	constructor(e) {
-		N(this, "isFirst", !navigator.locks), N(this, "id", lr()), N(this, "looked", new Set()), N(this, "channel", void 0), N(this, "ended", new AbortController());
+		k(this, "isFirst", !navigator.locks), k(this, "id", d()), k(this, "looked", new Set()), k(this, "channel", void 0), k(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -768,52 +800,52 @@ var cu = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, lu = 1e4, uu = new nr("localStorage", "holdfast.desk."), du = {
+}, ec = 1e4, tc = new ri("localStorage", "holdfast.desk."), nc = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = E(uu.get("loudness") ?? "full");
-function ed() {
+}, $ = P(tc.get("loudness") ?? "full");
+function rc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function td(e) {
-	let t = new cu(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, tu, { signal: r.signal });
-	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ru(r, du[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? nd(n) : null;
+function ic(e) {
+	let n = new _s(e.agent), r = new Map(), i = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, us, { signal: i.signal });
+	let a = (t) => {
+		let r = (Date.parse(t.deadline) - e.time()) / 1e3, i = n.isFirst ? fs(r, nc[$.peek()]) : () => {}, a = n.isFirst && !n.isLookedAt ? ac(t) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = C(() => {
+	}, o = t(() => {
 		let t = e.offers.value;
-		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
-		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = S(() => [...e.conversations.value.values()].filter((t) => !sl.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = C(() => {
-		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > lu && (c = Date.now(), iu(du[$.peek()])), s = n;
-	}), u = S(() => [...e.conversations.value.values()].filter(({ facts: e }) => sc(e.value)).length), d = u.peek(), f = C(() => {
-		u.value > d && e.isSettled && t.isFirst && iu(du[$.peek()]), d = u.value;
-	}), p = C(() => {
+		for (let e of t) r.has(e.reservation) || r.set(e.reservation, a(e));
+		for (let [e, n] of r) t.some((t) => t.reservation === e) || (n(), r.delete(e));
+	}), s = O(() => [...e.conversations.value.values()].filter((t) => !is.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = t(() => {
+		let t = s.value;
+		t > c && e.isSettled && n.isFirst && Date.now() - l > ec && (l = Date.now(), ps(nc[$.peek()])), c = t;
+	}), d = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => co(e.value)).length), f = d.peek(), p = t(() => {
+		d.value > f && e.isSettled && n.isFirst && ps(nc[$.peek()]), f = d.value;
+	}), m = t(() => {
 		let [t] = e.offers.value;
-		if (t) return su("rings", X(t, "title.offer"));
-		let n = o.value;
-		su(n ? "unread" : "calm", n ? K("title.unread", { count: n }) : K("title.calm"));
+		if (t) return gs("rings", io(t, "title.offer"));
+		let n = s.value;
+		gs(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
 	});
 	return () => {
 		for (let e of [
-			a,
-			l,
-			f,
+			o,
+			u,
 			p,
-			...n.values()
+			m,
+			...r.values()
 		]) e();
-		r.abort(), t.stop();
+		i.abort(), n.stop();
 	};
 }
-function nd(e) {
+function ac(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = X(e, "notify.offer");
+	let i = io(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -825,13 +857,13 @@ function nd(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var rd = [
+var oc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function id(e) {
+function sc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -839,89 +871,89 @@ function id(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? K(t[e]) : e;
+	return Object.hasOwn(t, e) ? J(t[e]) : e;
 }
-var ad = () => A.value?.reasons.length ? A.value.reasons : rd;
-function od({ desk: t, onCommands: n }) {
-	let { value: r } = t.own, { value: i } = t.wanted, a = r?.state === "ready", o = t.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? K("own.ready") : K("own.notReady")}${!a && r?.reason && !i ? `: ${id(r.reason)}` : ""}`;
-	return D("header", { children: [
-		D("span", {
+var cc = () => G.value?.reasons.length ? G.value.reasons : oc;
+function lc({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${sc(n.reason)}` : ""}`;
+	return A("header", { children: [
+		A("span", {
 			class: "own",
-			children: [D(e, {
+			children: [A(V, {
 				id: "ready",
 				small: !0,
-				"aria-pressed": a,
-				title: K(a ? "own.rest" : "own.go"),
+				"aria-pressed": i,
+				title: J(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					ed(), t.go(a ? "not_ready" : "ready");
+					rc(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [D("span", { class: `dot ${a && o ? "on" : ""}` }), D("span", {
+				children: [A("span", { class: `dot ${i && a ? "on" : ""}` }), A("span", {
 					class: "cut",
-					children: o || !r ? D("b", { children: s }) : K("own.unsure", { state: s })
+					children: a || !n ? A("b", { children: o }) : J("own.unsure", { state: o })
 				})]
-			}), D(ie, {
-				label: K("own.menu"),
-				icon: no,
-				children: [D(e, {
+			}), A(cn, {
+				label: J("own.menu"),
+				icon: ei,
+				children: [A(V, {
 					bare: !0,
-					onClick: () => void t.go("ready"),
-					children: K("own.ready")
-				}), ad().map((n) => D(e, {
+					onClick: () => void e.go("ready"),
+					children: J("own.ready")
+				}), cc().map((t) => A(V, {
 					bare: !0,
-					onClick: () => void t.go("not_ready", n),
+					onClick: () => void e.go("not_ready", t),
 					children: [
-						K("own.notReady"),
+						J("own.notReady"),
 						": ",
-						id(n)
+						sc(t)
 					]
-				}, n))]
+				}, t))]
 			})]
 		}),
-		D("span", { class: "grow" }),
-		D(e, {
+		A("span", { class: "grow" }),
+		A(V, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: p,
-			onClick: n,
-			children: [D("span", {
+			icon: ne,
+			onClick: t,
+			children: [A("span", {
 				class: "unseen",
-				children: K("commands.title")
-			}), D("kbd", { children: Y("commands") })]
+				children: J("commands.title")
+			}), A("kbd", { children: X("commands") })]
 		})
 	] });
 }
-function sd({ desk: t }) {
-	let { state: n, reason: r } = t.own.value ?? {};
-	return n !== "not_ready" || r !== "no_answer" ? null : D("div", {
+function uc({ desk: e }) {
+	let { state: t, reason: n } = e.own.value ?? {};
+	return t !== "not_ready" || n !== "no_answer" ? null : A("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [D("p", { children: K("own.noAnswer") }), D(e, {
+		children: [A("p", { children: J("own.noAnswer") }), A(V, {
 			small: !0,
-			disabled: t.wanted.value !== null,
-			onClick: () => void t.go("ready"),
-			children: K("own.go")
+			disabled: e.wanted.value !== null,
+			onClick: () => void e.go("ready"),
+			children: J("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var cd = "agent ", ld = "queue ", ud = "step ";
-function dd(e) {
-	let { value: t } = A;
+var dc = "agent ", fc = "queue ", pc = "step ";
+function mc(e) {
+	let { value: t } = G;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: ld + e,
-		label: M(e),
-		group: K("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== z.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: cd + e,
+		value: fc + e,
+		label: R(e),
+		group: J("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== L.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: dc + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(M).join(", ")].filter(Boolean).join(" · "),
-		group: K("transfer.colleague")
-	})), i = (ae(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: ud + e,
+		hint: [t && t !== e && e, n.map(R).join(", ")].filter(Boolean).join(" · "),
+		group: J("transfer.colleague")
+	})), i = (rr(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: pc + e,
 		label: t,
-		group: K("transfer.step")
+		group: J("transfer.step")
 	}));
 	return [
 		...n,
@@ -929,150 +961,150 @@ function dd(e) {
 		...r
 	];
 }
-var ef = "transfer";
-function tf({ one: t }) {
-	let r = w(""), i = w(""), a = t.draft("transfer"), o = w(!0), s = dd(t.facts.value.service), c = s.some(({ value: e }) => e.startsWith(ud)), l = (e) => {
-		let n = new FormData(e), c = String(n.get("target") ?? "").trim(), l = an(s, c) ?? s.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (s.length && !l) {
-			let e = s.map(({ label: e }) => I(e)).slice(0, 8);
-			i.value = K("transfer.unknown", {
-				name: I(c),
+var hc = "transfer";
+function gc({ one: e }) {
+	let t = C(""), n = C(""), r = e.draft("transfer"), i = C(!0), a = mc(e.facts.value.service), o = a.some(({ value: e }) => e.startsWith(pc)), s = (o) => {
+		let s = new FormData(o), c = String(s.get("target") ?? "").trim(), l = ar(a, c) ?? a.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (a.length && !l) {
+			let e = a.map(({ label: e }) => h(e)).slice(0, 8);
+			n.value = J("transfer.unknown", {
+				name: h(c),
 				names: e.join(", ")
 			});
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(ud) ? {
+			return e.startsWith(pc) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(cd) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(l?.value ?? `${n.get("kind")} ${c}`, o.value);
-		t.forget("transfer"), a.value.trim() && t.model.thread.post({
+			} : e.startsWith(dc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(l?.value ?? `${s.get("kind")} ${c}`, i.value);
+		e.forget("transfer"), r.value.trim() && e.model.thread.post({
 			op: "note",
-			text: a.value.trim()
-		}), t.model.thread.post({
+			text: r.value.trim()
+		}), e.model.thread.post({
 			op: "transfer",
 			...u
-		}), a.value = "", r.value = "", i.value = "", e.closest("[popover]")?.hidePopover();
+		}), r.value = "", t.value = "", n.value = "", o.closest("[popover]")?.hidePopover();
 	};
-	return D(ie, {
-		id: ef,
-		label: K("transfer.go"),
-		icon: n,
+	return A(cn, {
+		id: hc,
+		label: J("transfer.go"),
+		icon: y,
 		worded: !0,
 		form: !0,
-		children: D("form", {
+		children: A("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), s(e.currentTarget);
 			},
 			children: [
-				!A.value && D(F, {
-					label: K("transfer.kind"),
+				!G.value && A(U, {
+					label: J("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: K("transfer.queue")
+						label: J("transfer.queue")
 					}, {
 						value: "agent",
-						label: K("transfer.colleague")
+						label: J("transfer.colleague")
 					}]
 				}),
-				D(b, {
+				A(en, {
 					name: "target",
-					label: K(c ? "transfer.toOrStep" : A.value ? "transfer.to" : "transfer.name"),
-					choices: s,
-					text: r.value,
+					label: J(o ? "transfer.toOrStep" : G.value ? "transfer.to" : "transfer.name"),
+					choices: a,
+					text: t.value,
 					onText: (e) => {
-						r.value = e, i.value = "";
+						t.value = e, n.value = "";
 					},
-					trouble: i.value
+					trouble: n.value
 				}),
-				an(s, r.value)?.value.startsWith(ud) && D("label", {
+				ar(a, t.value)?.value.startsWith(pc) && A("label", {
 					class: "row",
-					children: [D("input", {
+					children: [A("input", {
 						type: "checkbox",
-						checked: o.value,
-						onChange: ({ currentTarget: e }) => o.value = e.checked
-					}), K("transfer.return")]
+						checked: i.value,
+						onChange: ({ currentTarget: e }) => i.value = e.checked
+					}), J("transfer.return")]
 				}),
-				D(F, {
-					label: K("transfer.note"),
+				A(U, {
+					label: J("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: a.value,
-					onInput: ({ currentTarget: e }) => a.value = e.value
+					value: r.value,
+					onInput: ({ currentTarget: e }) => r.value = e.value
 				}),
-				D(e, {
+				A(V, {
 					type: "submit",
 					primary: !0,
-					children: K("transfer.go")
+					children: J("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var nf = "finish";
-function rf({ one: t, hidden: n }) {
-	let { service: r, disposition: i } = t.facts.value, a = w(""), o = function(e) {
-		return (A.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var _c = "finish";
+function el({ one: e, hidden: t }) {
+	let { service: n, disposition: r } = e.facts.value, i = C(""), a = function(e) {
+		return (G.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: y(e)
+			label: N(e)
 		}));
-	}(r), s = t.draft("result"), c = t.draft("finish"), l = t.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (e) => {
-		let n = String(new FormData(e).get("disposition") ?? "").trim(), r = an(o, n);
-		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => I(e)).slice(0, 8);
-			a.value = K("finish.unknown", {
-				name: I(n),
+	}(n), o = e.draft("result"), s = e.draft("finish"), c = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), l = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ar(a, n);
+		if (n && a.length && !r) {
+			let e = a.map(({ label: e }) => h(e)).slice(0, 8);
+			i.value = J("finish.unknown", {
+				name: h(n),
 				names: e.join(", ")
 			});
 			return;
 		}
-		t.forget("conclude");
-		let i = r?.value ?? n, s = String(new FormData(e).get("note") ?? "").trim();
-		t.model.thread.post({
+		e.forget("conclude");
+		let o = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
+		e.model.thread.post({
 			op: "conclude",
-			...i ? { disposition: i } : {},
+			...o ? { disposition: o } : {},
 			...s ? { note: s } : {}
 		});
 	};
-	return D("section", {
-		hidden: n,
-		children: [D("h2", { children: K("finish.title") }), D("form", {
-			id: nf,
+	return A("section", {
+		hidden: t,
+		children: [A("h2", { children: J("finish.title") }), A("form", {
+			id: _c,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				D(b, {
+				A(en, {
 					name: "disposition",
-					label: K("finish.result"),
-					choices: o,
-					text: s.value,
-					hint: i && y(i),
+					label: J("finish.result"),
+					choices: a,
+					text: o.value,
+					hint: r && N(r),
 					onText: (e) => {
-						s.value = e, a.value = "";
+						o.value = e, i.value = "";
 					},
-					trouble: a.value
+					trouble: i.value
 				}),
-				D(F, {
-					label: K("finish.note"),
+				A(U, {
+					label: J("finish.note"),
 					name: "note",
 					lines: 2,
-					value: c.value,
-					onInput: ({ currentTarget: e }) => c.value = e.value
+					value: s.value,
+					onInput: ({ currentTarget: e }) => s.value = e.value
 				}),
-				D(e, {
+				A(V, {
 					type: "submit",
-					icon: aa,
-					disabled: l,
+					icon: an,
+					disabled: c,
 					children: [
-						l ? f("talk.sending") : K("finish.go"),
+						c ? v("talk.sending") : J("finish.go"),
 						" ",
-						D("kbd", { children: Y("finish") })
+						A("kbd", { children: X("finish") })
 					]
 				})
 			]
@@ -1080,10 +1112,10 @@ function rf({ one: t, hidden: n }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function af(e, { consult: t, mode: n, agent: r }) {
+function tl(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: K(`colleague.${e}Whom`, { name: G(r) }),
+		label: J(`colleague.${e}Whom`, { name: M(r) }),
 		run: t
 	});
 	return [
@@ -1102,217 +1134,224 @@ function af(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function of({ one: t, consult: n }) {
-	let r = [
+function nl({ one: e, consult: t }) {
+	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
-	].some((e) => t.isPending(e));
-	return D("div", {
+	].some((t) => e.isPending(t));
+	return A("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": G(n.agent),
-		children: af(t, n).map(({ name: t, label: n, run: i }) => D(e, {
+		"aria-label": M(t.agent),
+		children: tl(e, t).map(({ name: e, label: t, run: r }) => A(V, {
 			small: !0,
-			title: n,
-			disabled: r,
-			onClick: i,
-			children: K(`colleague.${t}`)
-		}, t))
+			title: t,
+			disabled: n,
+			onClick: r,
+			children: J(`colleague.${e}`)
+		}, e))
 	});
 }
-function sf({ one: t, consult: { consult: n, mode: r, target: i } }) {
-	let a = or(i);
-	return D("li", { children: [
-		D(ot, { icon: P }),
-		D("span", {
+function rl({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = ni(r);
+	return A("li", { children: [
+		A(pr, { icon: ln }),
+		A("span", {
 			class: "grow cut",
-			children: a
+			children: i
 		}),
-		D("span", {
+		A("span", {
 			class: "small-text soft",
-			children: K(`people.invited.${r}`)
+			children: J(`people.invited.${n}`)
 		}),
-		Z(t.facts.value) && D(e, {
+		Z(e.facts.value) && A(V, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("colleague.cancelWhom", { name: a }),
-			onClick: () => t.request({
+			"aria-label": J("colleague.cancelWhom", { name: i }),
+			onClick: () => e.request({
 				op: "end_consult",
-				consult: n
+				consult: t
 			}),
-			children: K("notes.later")
+			children: J("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var cf = 10;
-function lf(e) {
-	let t = A.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var il = 10;
+function al(e) {
+	let t = G.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function uf({ desk: e }) {
-	let t = lf(e);
-	return D(j, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = K("pull.title", { queue: M(n) });
-		return D("section", {
+function ol({ desk: e }) {
+	let t = al(e);
+	return A(W, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = J("pull.title", { queue: R(n) });
+		return A("section", {
 			"aria-label": i,
-			children: [D("h2", { children: [
-				D("b", { children: i }),
+			children: [A("h2", { children: [
+				A("b", { children: i }),
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && D("span", { children: K("list.longest") })
-			] }), D("ul", { children: r.slice(0, cf).map((t) => D(df, {
+				r.length > 1 && A("span", { children: J("list.longest") })
+			] }), A("ul", { children: r.slice(0, il).map((t) => A(sl, {
 				desk: e,
 				row: t
 			}, t.session)) })]
 		}, n);
 	}) });
 }
-function df({ desk: t, row: { session: n, nick: r, since: i, overdue: a } }) {
-	let o = q(r);
-	return D("li", {
+function sl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+	let o = Y(n);
+	return A("li", {
 		class: "takeable",
-		children: [D("div", {
-			class: `line brief ${a ? "hot" : ""}`,
+		children: [A("div", {
+			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				D(P, {}),
-				D("span", {
+				A(ln, {}),
+				A("span", {
 					class: "name",
-					children: [D("b", {
-						class: "cut",
-						dir: "auto",
-						children: o
-					}), a && D("span", {
-						class: "overdue",
-						children: K("line.overdue")
-					})]
+					children: [
+						A("b", {
+							class: "cut",
+							dir: "auto",
+							children: o
+						}),
+						A(q, {
+							channel: a,
+							bare: !0
+						}),
+						i && A("span", {
+							class: "overdue",
+							children: J("line.overdue")
+						})
+					]
 				}),
-				D("span", {
+				A("span", {
 					class: "time",
-					children: V(H(i))
+					children: x(le(r))
 				})
 			]
-		}), D(e, {
+		}), A(V, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("pull.takeWhom", { name: o }),
-			disabled: t.pulling.value.has(n),
-			onClick: () => void t.pull(n),
-			children: K("pull.take")
+			"aria-label": J("pull.takeWhom", { name: o }),
+			disabled: e.pulling.value.has(t),
+			onClick: () => void e.pull(t),
+			children: J("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var ep = ({ state: e }) => e === "signed_out";
-function tp(e, { unit: t, here: n }, r) {
+var cl = ({ state: e }) => e === "signed_out";
+function ll(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !ep(e)).map(np),
+		...a.filter((e) => !cl(e)).map(ul),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: M(e),
-				hint: K("transfer.queue"),
+				label: R(e),
+				hint: J("transfer.queue"),
 				target: { queue: e },
-				status: K("invite.available", { count: n }),
+				status: J("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(ep).map(np)
+		...a.filter(cl).map(ul)
 	];
 }
-function np(e) {
+function ul(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [re(r), i.map(M).join(", ")].filter(Boolean).join(" · "),
+		hint: [ht(r), i.map(R).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: rp(e),
-		disabled: ep(e)
+		status: dl(e),
+		disabled: cl(e)
 	};
 }
-function rp({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? K("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${K(e === "ready" ? "own.ready" : "own.notReady")} · ${K("invite.load", {
+function dl({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function ip(e) {
-	return e.code === "not_signed_in" ? K("invite.notSignedIn") : e.code === "at_capacity" ? K("invite.atCapacity") : r(e);
+function fl(e) {
+	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : me(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var ap = ["consult", "conference"], op = 50, sp = 3e3;
-function cp({ one: e, onClose: t }) {
-	let n = w(""), r = w(""), i = w("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = st(ip);
-	O(() => {
-		nn();
-		let e = setInterval(nn, sp);
+var pl = ["consult", "conference"], ml = 50, hl = 3e3;
+function gl({ one: e, onClose: t }) {
+	let n = C(""), r = C(""), i = C("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = _e(fl);
+	H(() => {
+		ur();
+		let e = setInterval(ur, hl);
 		return () => clearInterval(e);
 	}, []);
-	let l = e.facts.value, u = tn(tp(A.value, l, z.value?.agent ?? ""), n.value).slice(0, op), d = u.filter(({ disabled: e }) => !e), f = d.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? d[0] : void 0), p = async ({ target: n }) => {
+	let l = e.facts.value, u = rn(ll(G.value, l, L.value?.agent ?? ""), n.value).slice(0, ml), f = u.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? f[0] : void 0), g = async ({ target: n }) => {
 		let r = {
-			id: lr(),
+			id: d(),
 			...n,
 			mode: i.value,
 			...a.value.trim() ? { note: a.value.trim() } : {}
 		};
-		await c(() => ta("POST /v1/sessions/{session}/consults", {
+		await c(() => sn("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
 		})) && (a.value = "", t());
 	};
-	return D(cn, {
-		title: K("invite.long"),
-		action: K("invite.go"),
-		disabled: !f || o.value,
+	return A(m, {
+		title: J("invite.long"),
+		action: J("invite.go"),
+		disabled: !p || o.value,
 		error: s.value,
-		onSubmit: () => f && void p(f),
+		onSubmit: () => p && void g(p),
 		onClose: t,
 		children: [
-			D(F, {
-				label: K("invite.find"),
+			A(U, {
+				label: J("invite.find"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => n.value = e.value
 			}),
-			D("fieldset", {
+			A("fieldset", {
 				class: "options",
-				children: [D("legend", {
+				children: [A("legend", {
 					class: "unseen",
-					children: K("invite.whom")
-				}), D("div", {
+					children: J("invite.whom")
+				}), A("div", {
 					class: "scrolls",
-					children: [u.map((e) => D(on, {
+					children: [u.map((e) => A(T, {
 						name: "invitee",
 						value: e.value,
-						checked: e === f,
+						checked: e === p,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
 						onSelect: () => r.value = e.value,
 						children: e.label
-					}, e.value)), u.length === 0 && D("p", {
+					}, e.value)), u.length === 0 && A("p", {
 						class: "soft",
-						children: dr("choose.none")
+						children: pn("choose.none")
 					})]
 				})]
 			}),
-			D("fieldset", {
+			A("fieldset", {
 				class: "options",
-				children: [D("legend", { children: K("invite.mode") }), ap.map((e) => D(on, {
+				children: [A("legend", { children: J("invite.mode") }), pl.map((e) => A(T, {
 					name: "mode",
 					value: e,
 					checked: i.value === e,
-					detail: K(`invite.${e}Hint`, { name: I(q(l.nick)) }),
+					detail: J(`invite.${e}Hint`, { name: h(Y(l.nick)) }),
 					onSelect: () => i.value = e,
-					children: K(`invite.${e}`)
+					children: J(`invite.${e}`)
 				}, e))]
 			}),
-			D(F, {
-				label: K("invite.note"),
+			A(U, {
+				label: J("invite.note"),
 				lines: 2,
 				value: a.value,
 				onInput: ({ currentTarget: e }) => a.value = e.value
@@ -1321,11 +1360,11 @@ function cp({ one: e, onClose: t }) {
 	});
 }
 // src/desk/parking/presets.ts
-var lp = 36e5, up = 8, dp = 720 * lp;
-function em(e) {
-	let t = new Date(e + 2 * lp - 1).setMinutes(0, 0, 0), n = (t) => {
+var _l = 36e5, eu = 8, tu = 720 * _l;
+function nu(e) {
+	let t = new Date(e + 2 * _l - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(up, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(eu, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -1333,101 +1372,101 @@ function em(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var tm = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var ru = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function nm({ one: t }) {
-	let n = t.isPending("park");
-	return D("section", {
+function iu({ one: e }) {
+	let t = e.isPending("park");
+	return A("section", {
 		class: "park",
-		"aria-label": K("park.go"),
-		children: [D("p", {
+		"aria-label": J("park.go"),
+		children: [A("p", {
 			class: "small-text soft",
-			children: K("park.hint")
-		}), D("div", {
+			children: J("park.hint")
+		}), A("div", {
 			class: "row",
-			children: [em(B.value).slice(0, 2).map((r, i) => D(e, {
+			children: [nu(j.value).slice(0, 2).map((n, r) => A(V, {
 				small: !0,
 				class: "grow",
-				disabled: n,
-				"aria-label": K("park.until", { due: U(r, B.value) }),
-				onClick: () => t.park({ due: new Date(r).toISOString() }),
-				children: U(r, B.value)
-			}, i)), D(e, {
+				disabled: t,
+				"aria-label": J("park.until", { due: D(n, j.value) }),
+				onClick: () => e.park({ due: new Date(n).toISOString() }),
+				children: D(n, j.value)
+			}, r)), A(V, {
 				small: !0,
-				icon: rr,
-				iconLabel: K("park.options"),
-				onClick: () => t.dialog.value = "park"
+				icon: gr,
+				iconLabel: J("park.options"),
+				onClick: () => e.dialog.value = "park"
 			})]
 		})]
 	});
 }
-function rm({ one: t, onClose: n }) {
-	let r = W(() => ea.now(), []), i = (ae(t.facts.peek().service)?.park_for_s ?? 0) * 1e3, a = w(tm(r + i)), o = t.draft("park"), s = un.value.map(({ workbin: e }) => ({
+function au({ one: e, onClose: t }) {
+	let n = K(() => s.now(), []), r = (rr(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = C(ru(n + r)), a = e.draft("park"), o = tn.value.map(({ workbin: e }) => ({
 		value: e,
-		label: sn(e)
+		label: hr(e)
 	}));
-	return D(cn, {
-		title: K("park.long"),
-		action: K("park.go"),
-		onSubmit: (e) => {
-			let [r, i] = [String(e.get("workbin") ?? ""), o.value.trim()];
-			t.park({
-				due: new Date(a.value).toISOString(),
-				on_due: e.get("on_due"),
+	return A(m, {
+		title: J("park.long"),
+		action: J("park.go"),
+		onSubmit: (n) => {
+			let [r, o] = [String(n.get("workbin") ?? ""), a.value.trim()];
+			e.park({
+				due: new Date(i.value).toISOString(),
+				on_due: n.get("on_due"),
 				...r ? { workbin: r } : {},
-				...i ? { note: i } : {}
-			}), n();
+				...o ? { note: o } : {}
+			}), t();
 		},
-		onClose: n,
+		onClose: t,
 		children: [
-			D(F, {
-				label: K("park.due"),
+			A(U, {
+				label: J("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: tm(r + 6e4),
-				max: tm(r + dp),
-				value: a.value,
-				onInput: ({ currentTarget: e }) => a.value = e.value
+				min: ru(n + 6e4),
+				max: ru(n + tu),
+				value: i.value,
+				onInput: ({ currentTarget: e }) => i.value = e.value
 			}),
-			D("div", {
+			A("div", {
 				class: "row presets",
-				children: em(r).map((t, n) => D(e, {
+				children: nu(n).map((e, t) => A(V, {
 					small: !0,
-					onClick: () => a.value = tm(t),
-					children: U(t, r)
-				}, n))
+					onClick: () => i.value = ru(e),
+					children: D(e, n)
+				}, t))
 			}),
-			s.length > 0 && D(F, {
-				label: K("park.workbin"),
+			o.length > 0 && A(U, {
+				label: J("park.workbin"),
 				name: "workbin",
-				choices: s
+				choices: o
 			}),
-			D(F, {
-				label: K("park.onDue"),
+			A(U, {
+				label: J("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: K("park.route")
+					label: J("park.route")
 				}, {
 					value: "close",
-					label: K("park.close")
+					label: J("park.close")
 				}]
 			}),
-			D(F, {
-				label: K("park.note"),
+			A(U, {
+				label: J("park.note"),
 				lines: 2,
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				value: a.value,
+				onInput: ({ currentTarget: e }) => a.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/Thread.tsx
-var im = 5;
-async function am(e, t) {
+var ou = 5;
+async function su(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < im && (i === 0 || r); i += 1) {
-		let i = await T("GET /v1/threads/{thread}", {
+	for (let i = 0; i < ou && (i === 0 || r); i += 1) {
+		let i = await F("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1439,180 +1478,178 @@ async function am(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function om({ one: t, thread: n }) {
-	let { data: r } = uo(() => am(n, t.session), t.session);
-	return r.value?.length ? D("nav", {
+function cu({ one: e, thread: t }) {
+	let { data: n } = _(() => su(t, e.session), e.session);
+	return n.value?.length ? A("nav", {
 		class: "thread row",
-		"aria-label": K("thread.title"),
-		children: [D("span", {
+		"aria-label": J("thread.title"),
+		children: [A("span", {
 			class: "small-text soft",
-			children: K("thread.title")
-		}), r.value.map((n) => D(e, {
+			children: J("thread.title")
+		}), n.value.map((t) => A(V, {
 			bare: !0,
 			small: !0,
-			"aria-current": t.past.value?.session === n.session ? "true" : void 0,
-			onClick: () => t.past.value = n,
+			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
+			onClick: () => e.past.value = t,
 			children: [
-				ao(n.started),
+				ai(t.started),
 				" ",
-				dt(n.started)
+				o(t.started)
 			]
-		}, n.session))]
+		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function sm({ desk: t, one: n, name: r, onFinish: i }) {
-	let { phase: a } = n.facts.value;
-	return a === "taking" ? D("p", {
+function lu({ desk: e, one: t, name: n, onFinish: r }) {
+	let { phase: i } = t.facts.value;
+	return i === "taking" ? A("p", {
 		class: "done",
-		children: K("done.taking", { name: I(r) })
-	}) : a === "wrap-up" ? D("div", {
+		children: J("done.taking", { name: h(n) })
+	}) : i === "wrap-up" ? A("div", {
 		class: "done row",
-		children: [D("span", {
+		children: [A("span", {
 			class: "grow",
-			children: K("done.file")
-		}), D(e, {
+			children: J("done.file")
+		}), A(V, {
 			primary: !0,
 			class: "fold",
-			onClick: i,
-			children: K("finish.go")
+			onClick: r,
+			children: J("finish.go")
 		})]
-	}) : D(cm, {
-		desk: t,
-		one: n
+	}) : A(uu, {
+		desk: e,
+		one: t
 	});
 }
-function cm({ desk: t, one: { session: n, facts: r } }) {
-	let { disposition: i, parked: a, nick: o } = r.value, s = t.workbins.find(n)?.unread, c = i ? K("done.as", { result: I(y(i)) }) : K("done.done"), l = k(null);
-	O(() => {
-		document.activeElement === document.body && l.current?.querySelector("button")?.focus();
+function uu({ desk: e, one: { session: t, facts: n } }) {
+	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? J("done.as", { result: h(N(r)) }) : J("done.done"), c = z(null);
+	H(() => {
+		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
 	}, []);
-	let u = t.conversations.value.get(t.order.value.waiting[0] ?? "");
-	return D("div", {
-		ref: l,
+	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return A("div", {
+		ref: c,
 		class: "done row",
 		children: [
-			D("span", {
+			A("span", {
 				class: "grow",
-				children: a ? K("done.parked", { due: U(a.due) }) : s ? K("workbin.wrote", { name: I(q(o)) }) : c
+				children: i ? J("done.parked", { due: D(i.due) }) : o ? J("workbin.wrote", { name: h(Y(a)) }) : s
 			}),
-			u && D(e, {
+			l && A(V, {
 				primary: !0,
-				onClick: () => t.choose(u.session),
-				children: K("done.next", { name: I(q(u.facts.value.nick)) })
+				onClick: () => e.choose(l.session),
+				children: J("done.next", { name: h(Y(l.facts.value.nick)) })
 			}),
-			D(e, {
-				onClick: () => t.close(n),
-				children: K("done.close")
+			A(V, {
+				onClick: () => e.close(t),
+				children: J("done.close")
 			}),
-			(a || s) && D(e, {
-				disabled: t.pulling.value.has(n),
-				onClick: () => void t.pull(n),
-				children: K("workbin.resume")
+			(i || o) && A(V, {
+				disabled: e.pulling.value.has(t),
+				onClick: () => void e.pull(t),
+				children: J("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var lm = (e, t) => {
+var du = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : tr(e, t);
-		case "concluded": return e.agent === z.value?.agent ? null : tr(e, t);
-		case "disposition": return tr({
+		case "joined": return e.party.role === "customer" ? null : _r(e, t);
+		case "concluded": return e.agent === L.value?.agent ? null : _r(e, t);
+		case "disposition": return _r({
 			...e,
-			code: y(e.code)
+			code: N(e.code)
 		}, t);
-		default: return tr(e, t);
+		default: return _r(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function um({ one: t, isServing: n }) {
-	return D(ie, {
-		label: K("more.title"),
-		icon: co,
-		children: [n && D(e, {
+function fu({ one: e, isServing: t }) {
+	return A(cn, {
+		label: J("more.title"),
+		icon: gn,
+		children: [t && A(V, {
 			bare: !0,
-			onClick: () => t.model.thread.post({ op: "close" }),
-			children: K("more.close")
-		}), D(e, {
+			onClick: () => e.model.thread.post({ op: "close" }),
+			children: J("more.close")
+		}), A(V, {
 			bare: !0,
-			onClick: () => t.leave(),
-			children: K(n ? "more.leave" : "more.leaveCoaching")
+			onClick: () => e.leave(),
+			children: J(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function dm({ one: t, past: n }) {
-	return D(j, { children: [D("p", {
+function pu({ one: e, past: t }) {
+	return A(W, { children: [A("p", {
 		class: "notice quiet",
-		children: [D("span", {
+		children: [A("span", {
 			class: "grow",
-			children: K("past.title", {
-				service: R(n.service),
-				day: ro(n.started)
+			children: J("past.title", {
+				service: fr(t.service),
+				day: ae(t.started)
 			})
-		}), D(e, {
+		}), A(V, {
 			small: !0,
-			onClick: () => t.past.value = null,
-			children: K("past.back")
+			onClick: () => e.past.value = null,
+			children: J("past.back")
 		})]
-	}), D(eh, {
-		session: n.session,
-		through: t.session
-	}, n.session)] });
+	}), A(mu, {
+		session: t.session,
+		through: e.session
+	}, t.session)] });
 }
-function eh({ session: e, through: t }) {
-	let n = w(null), i = w("");
-	return O(() => (ca(e, t).then((e) => n.value = e, (e) => i.value = e instanceof ia ? r(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? D(ir, {
+function mu({ session: e, through: t }) {
+	let n = C(null), r = C("");
+	return H(() => (lr(e, t).then((e) => n.value = e, (e) => r.value = e instanceof pt ? me(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? A(na, {
 		model: n.value,
-		describe: lm,
-		author: ii,
-		whisper: (e, t) => da(e.event, t)
-	}) : D("p", {
+		describe: du
+	}) : A("p", {
 		class: "roll waits",
 		role: "status",
-		children: i.value || K("past.loads")
+		children: r.value || J("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var th = (e) => JSON.parse(e);
-function nh({ name: e }) {
-	return D("p", {
+var hu = (e) => JSON.parse(e);
+function gu({ name: e }) {
+	return A("p", {
 		class: "row grow",
-		children: [D(ei, {}), D("span", {
+		children: [A(ti, {}), A("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function rh({ file: t }) {
-	return t.value ? D("div", {
+function _u({ file: e }) {
+	return e.value ? A("div", {
 		class: "row attached",
-		children: [D(nh, { name: th(t.value)[1] }), D(e, {
+		children: [A(gu, { name: hu(e.value)[1] }), A(V, {
 			bare: !0,
 			small: !0,
-			iconLabel: K("responses.noFile"),
-			icon: L,
-			onClick: () => t.value = ""
+			iconLabel: J("responses.noFile"),
+			icon: I,
+			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var ih = {
+var ed = {
 	choices: 5,
 	letters: 24
 };
-function ah(e, t) {
+function td(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= ih.choices && n.every((e) => e.length <= ih.letters) ? "quick_replies" : "list",
+		type: n.length <= ed.choices && n.every((e) => e.length <= ed.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1620,120 +1657,128 @@ function ah(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function oh({ shown: t, lines: n, isOpen: r }) {
-	let i = ah(t.value, n.value);
-	return !i && !r.value ? null : D("div", {
+function nd({ shown: e, lines: t, isOpen: n }) {
+	let r = td(e.value, t.value);
+	return !r && !n.value ? null : A("div", {
 		class: "beside",
-		children: [t.value && i ? D(c, { content: i }) : D("textarea", {
+		children: [e.value && r ? A(re, { content: r }) : A("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": K("choices.lines"),
-			placeholder: K("choices.lines"),
-			value: n.value,
+			"aria-label": J("choices.lines"),
+			placeholder: J("choices.lines"),
+			value: t.value,
 			ref: (e) => {
-				e && !n.peek() && e.focus();
+				e && !t.peek() && e.focus();
 			},
 			onInput: ({ currentTarget: e }) => {
-				n.value = e.value;
+				t.value = e.value;
 			}
-		}), D(e, {
+		}), A(V, {
 			bare: !0,
 			small: !0,
-			iconLabel: K("choices.drop"),
-			icon: L,
+			iconLabel: J("choices.drop"),
+			icon: I,
 			onClick: () => {
-				t.value = "", n.value = "", r.value = !1;
+				e.value = "", t.value = "", n.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
-var sh = "responses";
-function ch({ finder: e, customer: t, onTake: n }) {
-	let r = k(null), i = e.found.value, a = e.at.value;
-	if (O(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
-	let o = i[a];
-	return D("div", {
+var rd = "responses";
+function id({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = z(null), a = e.found.value, o = e.at.value;
+	if (H(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+	let s = a[o];
+	return A("div", {
 		class: "responses",
-		children: [D("div", {
-			id: sh,
-			ref: r,
+		children: [A("div", {
+			id: rd,
+			ref: i,
 			role: "listbox",
-			"aria-label": K("responses.title"),
+			"aria-label": J("responses.title"),
 			class: "found",
-			children: [i.map((t, r) => D("div", {
-				id: `${sh}-${r}`,
+			children: [a.map((t, n) => A("div", {
+				id: `${rd}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": r === a,
-				onPointerMove: () => e.at.value = r,
+				"aria-selected": n === o,
+				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: n,
-				children: [D("b", {
+				onClick: r,
+				children: [A("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), D("span", {
+				}), A("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !i.length && D("p", {
+			}, t.name)), !a.length && A("p", {
 				class: "soft",
-				children: K("responses.none")
+				children: J("responses.none")
 			})]
-		}), o && D(lh, {
-			one: o,
-			customer: t
+		}), s && A(ad, {
+			one: s,
+			customer: t,
+			channel: n
 		})]
 	});
 }
-function lh({ one: { text: e, content: t, file: n }, customer: r }) {
-	return D("div", {
+function ad({ one: { text: t, content: n, file: r }, customer: i, channel: a }) {
+	let o = a?.capabilities && di(t, n, a.capabilities);
+	return A("div", {
 		class: "preview",
 		children: [
-			D("p", {
+			A("p", {
 				class: "small-text soft",
-				children: K("responses.seen", { name: r })
+				children: J("responses.seen", { name: i })
 			}),
-			D("div", {
+			!o && A("div", {
 				class: "message mine last",
-				children: D("div", {
+				children: A("div", {
 					class: "what",
 					children: [
-						D(li, {
-							text: t ? oi(e, t) : e,
-							markdown: !0
+						A(se, {
+							text: n ? e(t, n) : t,
+							markdown: !a
 						}),
-						t && D(c, { content: t }),
-						n && D(nh, { name: n })
+						n && A(re, { content: n }),
+						r && A(gu, { name: r })
 					]
 				})
 			}),
-			D("p", {
+			a && A(mi, {
+				channel: a,
+				text: t,
+				content: n,
+				hasFile: !!r
+			}),
+			A("p", {
 				class: "small-text soft how",
 				children: [
-					D("kbd", { children: "↑" }),
+					A("kbd", { children: "↑" }),
 					" ",
-					D("kbd", { children: "↓" }),
+					A("kbd", { children: "↓" }),
 					" ",
-					K("commands.choose"),
+					J("commands.choose"),
 					" ",
-					D("kbd", { children: "Enter" }),
+					A("kbd", { children: "Enter" }),
 					" ",
-					K("responses.take")
+					J("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var uh = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, dh = (e, t) => e.replace(/\/[^\n/]*$/, () => t), eg = class {
+var od = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), cd = class {
 	constructor(e) {
-		N(this, "found", E(null)), N(this, "at", E(0)), N(this, "session", void 0), N(this, "typed", null), N(this, "answer", Promise.resolve()), this.session = e;
+		k(this, "found", P(null)), k(this, "at", P(0)), k(this, "session", void 0), k(this, "typed", null), k(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1746,7 +1791,7 @@ var uh = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, dh = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await T("GET /v1/responses", { query: {
+		let { responses: t } = await F("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1754,26 +1799,26 @@ var uh = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, dh = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function tg(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = W(() => new eg(e), [e]), o = i ? uh(t.value) : null;
-	return O(() => a.look(o), [a, o]), W(() => {
+function ld(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = K(() => new cd(e), [e]), o = i ? od(t.value) : null;
+	return H(() => a.look(o), [a, o]), K(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(uh(t.peek()));
+			e = !0, a.look(od(t.peek()));
 			let i = await a.take();
-			i && (t.value = dh(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = sd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || uh(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || od(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (m(n)) e ? o = !0 : s();
+				else if (de(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1787,167 +1832,215 @@ function tg(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function ng({ desk: t, one: n, name: r }) {
-	let { audience: i } = n.facts.value, a = i !== "all", o = a ? "staff" : n.to.value, s = o === "staff", c = I(r), l = w(!1), d = n.draft(o), [p, m, h] = [
+function ud({ desk: t, one: n, name: r, channel: i }) {
+	let { audience: a } = n.facts.value, o = a !== "all", s = o ? "staff" : n.to.value, c = s === "staff", l = h(r), d = C(!1), f = n.draft(s), [p, m, g] = [
 		n.draft("content"),
 		n.draft("choices"),
 		n.draft("file")
-	], { finder: g, take: _, onKey: v } = tg(n.session, {
-		text: d,
+	], { finder: _, take: y, onKey: b } = ld(n.session, {
+		text: f,
 		shown: p,
-		file: h,
-		isOn: !s
-	}), y = g.found.value, b = n.canPark && !s, x = k(!1), te = () => {
-		x.current = !0, document.querySelector("#write")?.form?.requestSubmit(), x.current = !1;
+		file: g,
+		isOn: !c
+	}), x = _.found.value, S = n.draft("quote"), ee = si(i), w = c ? null : ee, T = i?.templates.length && !c ? () => n.dialog.value = "template" : void 0, E = c ? void 0 : td(p.value, m.value), ne = n.canPark && !c && !w, re = z(!1), ie = () => {
+		re.current = !0, document.querySelector("#write")?.form?.requestSubmit(), re.current = !1;
 	};
-	return ee(() => {
-		a && (n.to.value = n.draft("staff").value ? "staff" : "all");
-	}, [a, d.value]), D("div", {
+	return dt(() => {
+		o && (n.to.value = n.draft("staff").value ? "staff" : "all");
+	}, [o, f.value]), A("div", {
 		class: "writes",
-		children: [y && D(ch, {
-			finder: g,
-			customer: c,
-			onTake: () => void _()
-		}), D(rt, {
-			id: "write",
-			class: s ? "whispers" : "",
-			draft: d,
-			onKey: (e) => v(e) ? !0 : !b || e.isComposing || nc(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), te(), !0),
-			list: y?.length ? {
-				id: sh,
-				row: `${sh}-${g.at.value}`
-			} : void 0,
-			focus: t.wantsToWrite,
-			hint: s ? K("write.whisperHint", { name: c }) : f("write.hint"),
-			onSend: (e) => {
-				n.fresh.value = void 0;
-				let t = s ? void 0 : ah(p.value, m.value), r = n.model.send(function(e, t) {
-					return !t || !["quick_replies", "list"].includes(t.type) || oi(e, t) !== e ? e : `${e}
-${ce(t.items.map(({ title: e = "" }) => e))}`;
-				}(e, t), {
-					audience: o,
-					...t ? { content: t } : {}
-				});
-				s || (h.value && n.model.files?.addFromResponse(...th(h.value)), x.current && n.parkAfter(r), h.value = "", p.value = "", m.value = "", l.value = !1);
-			},
-			onTyping: (e) => {
-				s || t.socket.send({
-					op: "typing",
-					session: n.session,
-					on: e
-				});
-			},
-			before: D("div", {
-				class: "row",
-				children: [
-					D("fieldset", {
-						class: "switch",
-						children: [
-							D("legend", {
-								class: "unseen",
-								children: K("write.to")
-							}),
-							!a && D(rg, {
-								one: n,
-								to: "all",
-								label: K("write.toCustomer", { name: c })
-							}),
-							D(rg, {
-								one: n,
-								to: "staff",
-								label: K("write.toColleagues"),
-								isOnly: a
-							})
-						]
-					}),
-					D("span", { class: "grow" }),
-					s && D("span", {
-						class: "small-text soft cut",
-						children: K("write.unseen", { name: c })
-					})
-				]
+		children: [
+			w && A(ui, {
+				obstacle: w,
+				onTemplate: T
 			}),
-			after: D(j, { children: [
-				!s && D(oh, {
-					shown: p,
-					lines: m,
-					isOpen: l
-				}),
-				!s && D(rh, { file: h }),
-				D("div", {
+			x && A(id, {
+				finder: _,
+				customer: l,
+				channel: i,
+				onTake: () => void y()
+			}),
+			A(te, {
+				id: "write",
+				class: c ? "whispers" : "",
+				draft: f,
+				onKey: (e) => b(e) ? !0 : w && de(e) ? (e.preventDefault(), !0) : !ne || e.isComposing || no(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), ie(), !0),
+				list: x?.length ? {
+					id: rd,
+					row: `${rd}-${_.at.value}`
+				} : void 0,
+				disabled: w === "optedOut",
+				focus: t.wantsToWrite,
+				hint: c ? J("write.whisperHint", { name: l }) : v("write.hint"),
+				onSend: (t) => {
+					n.fresh.value = void 0;
+					let r = S.value && !c ? { reply_to: Number(S.value) } : {}, i = n.model.send(function(t, n) {
+						return !n || !["quick_replies", "list"].includes(n.type) || e(t, n) !== t ? t : `${t}
+${nn(n.items.map(({ title: e = "" }) => e))}`;
+					}(t, E), {
+						audience: s,
+						...r,
+						...E ? { content: E } : {}
+					});
+					c || (g.value && n.model.files?.addFromResponse(...hu(g.value)), re.current && n.parkAfter(i), S.value = "", g.value = "", p.value = "", m.value = "", d.value = !1);
+				},
+				onTyping: (e) => {
+					c || t.socket.send({
+						op: "typing",
+						session: n.session,
+						on: e
+					});
+				},
+				before: A(W, { children: [A("div", {
 					class: "row",
 					children: [
-						D(io, {
-							model: n.model,
-							audience: o,
-							low: !0
-						}),
-						!s && D(j, { children: [D(e, {
-							bare: !0,
-							small: !0,
-							icon: nt,
-							onClick: () => {
-								y || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
-							},
-							children: K("responses.open")
-						}), D(e, {
-							bare: !0,
-							small: !0,
-							iconLabel: K("choices.open"),
-							icon: lo,
-							"aria-pressed": l.value,
-							onClick: () => l.value = !l.value
-						})] }),
-						D("span", {
-							class: "grow small-text soft cut key-hint",
-							children: !a && !b && K(s ? "write.back" : "write.how", { key: Y("whisper") })
-						}),
-						b && D(e, {
-							bare: !0,
-							small: !0,
-							class: "send-and-park",
-							title: Y("sendAndPark"),
-							onClick: te,
-							children: D("span", {
-								class: "cut",
-								children: K("park.send")
-							})
-						}),
-						D(e, {
-							type: "submit",
-							primary: !0,
-							small: !0,
-							class: "send",
+						A("fieldset", {
+							class: "switch",
 							children: [
-								s ? K("write.whisper") : f("write.send"),
-								" ",
-								D(u, { mirror: !0 })
+								A("legend", {
+									class: "unseen",
+									children: J("write.to")
+								}),
+								!o && A(dd, {
+									one: n,
+									to: "all",
+									label: J("write.toCustomer", { name: l })
+								}),
+								A(dd, {
+									one: n,
+									to: "staff",
+									label: J("write.toColleagues"),
+									isOnly: o
+								})
 							]
+						}),
+						A("span", { class: "grow" }),
+						c && A("span", {
+							class: "small-text soft cut",
+							children: J("write.unseen", { name: l })
 						})
 					]
-				})
-			] })
-		})]
+				}), S.value && !c && A("div", {
+					class: "row quoting",
+					children: [A(ea, {
+						model: n.model,
+						seq: Number(S.value)
+					}), A(V, {
+						bare: !0,
+						small: !0,
+						icon: I,
+						iconLabel: fi("quote.drop"),
+						onClick: () => S.value = ""
+					})]
+				})] }),
+				after: A(W, { children: [
+					!c && A(nd, {
+						shown: p,
+						lines: m,
+						isOpen: d
+					}),
+					!c && A(_u, { file: g }),
+					i && !c && !w && A(W, { children: [A(mi, {
+						channel: i,
+						text: f.value,
+						content: E,
+						hasFile: g.value !== ""
+					}), A(_i, {
+						channel: i,
+						text: f.value,
+						content: E
+					})] }),
+					A("div", {
+						class: "row",
+						children: [
+							!w && A(hn, {
+								model: n.model,
+								audience: s,
+								low: !0
+							}),
+							!c && w !== "optedOut" && A(W, { children: [A(V, {
+								bare: !0,
+								small: !0,
+								icon: oi,
+								onClick: () => {
+									x || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+								},
+								children: J("responses.open")
+							}), A(V, {
+								bare: !0,
+								small: !0,
+								iconLabel: J("choices.open"),
+								icon: u,
+								"aria-pressed": d.value,
+								onClick: () => d.value = !d.value
+							})] }),
+							T && !w && A(V, {
+								bare: !0,
+								small: !0,
+								icon: ti,
+								iconLabel: fi("template.title"),
+								onClick: T
+							}),
+							A("span", {
+								class: "grow small-text soft cut key-hint",
+								children: !o && !ne && !w && J(c ? "write.back" : "write.how", { key: X("whisper") })
+							}),
+							ne && A(V, {
+								bare: !0,
+								small: !0,
+								class: "send-and-park",
+								title: X("sendAndPark"),
+								onClick: ie,
+								children: A("span", {
+									class: "cut",
+									children: J("park.send")
+								})
+							}),
+							A(V, {
+								type: "submit",
+								primary: !0,
+								small: !0,
+								class: "send",
+								disabled: w !== null,
+								children: [
+									c ? J("write.whisper") : v("write.send"),
+									" ",
+									A(fe, { mirror: !0 })
+								]
+							})
+						]
+					})
+				] })
+			}),
+			i && n.dialog.value === "template" && A(li, {
+				templates: i.templates,
+				onSend: (e) => n.model.thread.post({
+					op: "send",
+					...e
+				}),
+				onClose: () => n.dialog.value = null
+			})
+		]
 	});
 }
-function rg({ one: e, to: t, label: n, isOnly: r }) {
-	return D("label", { children: [
-		D("input", {
+function dd({ one: e, to: t, label: n, isOnly: r }) {
+	return A("label", { children: [
+		A("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && D(ri, { size: "small" }),
-		D("span", {
+		t === "staff" && A(c, { size: "small" }),
+		A("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var ig = {
+var fd = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -1958,348 +2051,368 @@ var ig = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, ag = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ip(e) : r(e), og = "conversation-tags";
-function sg({ desk: t, one: n, onList: r, onPerson: i }) {
-	let { model: a } = n, { nick: s, service: c, queue: l, phase: u, invitedAs: d, thread: f } = n.facts.value, p = q(s), m = Z(n.facts.value), h = () => n.dialog.value = null, g = t.order.value.waiting.length, _ = [c && R(c), l && M(l)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return D("section", {
+}, pd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? fl(e) : me(e);
+function md(e) {
+	let t = fd[e.frame.op];
+	return hi(e) ?? (t ? J(t) : e.frame.op);
+}
+var hd = "conversation-tags";
+function gd({ desk: e, one: t, onList: n, onPerson: r }) {
+	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: u, thread: d, audience: f } = t.facts.value, p = gi(i), m = c === "open" && f === "all", h = (e) => {
+		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
+	}, g = Y(a), _ = Z(t.facts.value), v = () => t.dialog.value = null, y = e.order.value.waiting.length, b = [o && fr(o), s && R(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return A("section", {
 		class: "sheet",
-		"aria-label": K("sheet.title", { name: p }),
+		"aria-label": J("sheet.title", { name: g }),
 		children: [
-			D("header", { children: [
-				r && D(e, {
+			A("header", { children: [
+				n && A(V, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": K("sheet.back", { count: g }),
-					onClick: r,
+					"aria-label": J("sheet.back", { count: y }),
+					onClick: n,
 					children: [
-						D(en, { class: "back-arrow" }),
+						A(S, { class: "back-arrow" }),
 						" ",
-						g || ""
+						y || ""
 					]
 				}),
-				D("h2", {
+				A("h2", {
 					class: "cut",
 					dir: "auto",
-					children: p
+					children: g
 				}),
-				D("span", {
+				A(q, { channel: t.facts.value.channel }),
+				A("span", {
 					class: "soft cut grow",
-					children: _.join(", ")
+					children: b.join(", ")
 				}),
-				m && x() && D(e, {
+				_ && B() && A(V, {
 					bare: !0,
 					small: !0,
-					icon: eo,
-					title: K("invite.long"),
-					onClick: () => n.dialog.value = "invite",
-					children: D("span", {
+					icon: dn,
+					title: J("invite.long"),
+					onClick: () => t.dialog.value = "invite",
+					children: A("span", {
 						class: "word extra",
-						children: K("invite.go")
+						children: J("invite.go")
 					})
 				}),
-				m && D(tf, { one: n }),
-				n.canPark && D(e, {
+				_ && A(gc, { one: t }),
+				t.canPark && A(V, {
 					bare: !0,
 					small: !0,
-					icon: ci,
-					title: K("park.long"),
-					onClick: () => n.dialog.value = "park",
-					children: D("span", {
+					icon: ge,
+					title: J("park.long"),
+					onClick: () => t.dialog.value = "park",
+					children: A("span", {
 						class: "word extra",
-						children: K("park.go")
+						children: J("park.go")
 					})
 				}),
-				u === "open" && d && D(e, {
+				c === "open" && u && A(V, {
 					small: !0,
-					onClick: () => n.leave(),
-					children: K(`colleague.leave.${d}`)
+					onClick: () => t.leave(),
+					children: J(`colleague.leave.${u}`)
 				}),
-				u === "open" && !d && D(um, {
-					one: n,
-					isServing: m
+				c === "open" && !u && A(fu, {
+					one: t,
+					isServing: _
 				}),
-				D(e, {
+				A(V, {
 					small: !0,
 					class: "fold",
-					icon: le,
-					onClick: i,
-					children: K("person.title")
+					icon: nt,
+					onClick: r,
+					children: J("person.title")
 				})
 			] }),
-			D(cg, { one: n }),
-			f && D(om, {
-				one: n,
-				thread: f
+			A(_d, { one: t }),
+			d && A(cu, {
+				one: t,
+				thread: d
 			}),
-			n.past.value ? D(dm, {
-				one: n,
-				past: n.past.value
-			}) : D(ir, {
-				model: a,
-				describe: lm,
-				author: ii,
-				whisper: (e, t) => da(e.event, t),
-				original: ra,
-				unread: n.fresh.value,
+			t.past.value ? A(pu, {
+				one: t,
+				past: t.past.value
+			}) : A(na, {
+				model: i,
+				describe: du,
+				canWrite: m,
+				onQuote: m && p?.capabilities?.quotes ? h : void 0,
+				unread: t.fresh.value,
 				children: [
-					D(so, { model: a }),
-					D(ct, {
-						model: a,
-						explain: ag,
-						describeWrite: ({ frame: e }) => ig[e.op] ? K(ig[e.op]) : e.op,
-						onEdit: (e, t) => n.writeAgain(e, t),
-						actions: (e) => D(ug, {
-							one: n,
+					A(pe, { model: i }),
+					A(l, {
+						model: i,
+						explain: pd,
+						describeWrite: md,
+						onEdit: (e, n) => t.writeAgain(e, n),
+						actions: (e) => A(tf, {
+							one: t,
 							entry: e
 						})
 					}),
-					D(o, { model: a })
+					A(oe, { model: i })
 				]
 			}),
-			D(dg, { one: n }),
-			u === "open" ? D(ng, {
-				desk: t,
-				one: n,
-				name: p
-			}) : D(sm, {
-				desk: t,
-				one: n,
-				name: p,
-				onFinish: i
+			A(nf, { one: t }),
+			c === "open" ? A(ud, {
+				desk: e,
+				one: t,
+				name: g,
+				channel: p
+			}) : A(lu, {
+				desk: e,
+				one: t,
+				name: g,
+				onFinish: r
 			}),
-			m && n.dialog.value === "invite" && D(cp, {
-				one: n,
-				onClose: h
+			_ && t.dialog.value === "invite" && A(gl, {
+				one: t,
+				onClose: v
 			}),
-			m && n.dialog.value === "park" && D(rm, {
-				one: n,
-				onClose: h
+			_ && t.dialog.value === "park" && A(au, {
+				one: t,
+				onClose: v
 			})
 		]
 	});
 }
-function cg({ one: e }) {
+function _d({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return D(rn, {
-		id: og,
-		label: K("tags.title"),
-		addLabel: K("tags.add"),
+	return A(mr, {
+		id: hd,
+		label: J("tags.title"),
+		addLabel: J("tags.add"),
 		tags: t,
-		available: a(n),
+		available: ue(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var lg = [
+var ef = [
 	410,
 	413,
 	422
 ];
-function ug({ one: t, entry: n }) {
-	let { state: r, tried: i, frame: a, refusal: o } = n;
-	return a.op === "send" ? r === "refused" && !lg.includes(o?.status ?? 0) ? D(e, {
+function tf({ one: e, entry: t }) {
+	let { state: n, tried: r, frame: i, refusal: a } = t;
+	return i.op === "send" ? n === "refused" && !ef.includes(a?.status ?? 0) ? A(V, {
 		small: !0,
-		onClick: () => t.model.resend(n),
-		children: K("pending.again")
-	}) : r !== "sending" || i ? null : D(e, {
+		onClick: () => e.model.resend(t),
+		children: J("pending.again")
+	}) : n !== "sending" || r ? null : A(V, {
 		bare: !0,
 		small: !0,
-		onClick: () => t.writeAgain(t.model.withdraw(n), n),
-		children: K("pending.back")
+		onClick: () => e.writeAgain(e.model.withdraw(t), t),
+		children: J("pending.back")
 	}) : null;
 }
-function dg({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - B.value) / 1e3) : 0;
-	return ur.value ? n === "open" ? sc(e.facts.value) ? D("p", {
+function nf({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - j.value) / 1e3) : 0;
+	return at.value ? n === "open" ? co(e.facts.value) ? A("p", {
 		class: "notice overdue",
-		children: [D(g, {}), K("sheet.overdue", { name: I(q(a)) })]
-	}) : t ? D("p", {
+		children: [A(cr, {}), J("sheet.overdue", { name: h(Y(o)) })]
+	}) : t ? A("p", {
 		class: "notice",
-		children: K("sheet.closes", { time: V(o) })
-	}) : r.get(i)?.away ? D("p", {
+		children: J("sheet.closes", { time: x(s) })
+	}) : r.get(a)?.away ? A("p", {
 		class: "notice quiet",
-		children: [D(ri, {}), K("sheet.away", { name: I(q(a)) })]
-	}) : null : null : D("p", {
+		children: [A(c, {}), J("sheet.away", { name: h(Y(o)) })]
+	}) : null : null : A("p", {
 		class: "notice",
 		role: "status",
-		children: [D(lt, {}), D("span", { children: [
-			D("b", { children: K("lost.since", { time: er(ti.value) }) }),
+		children: [A(i, {}), A("span", { children: [
+			A("b", { children: J("lost.since", { time: ie(ee.value) }) }),
 			" ",
-			K("lost.writeOn")
+			J("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function e_(e) {
-	let { value: t } = e.facts, n = Z(t) && x(), r = (t.phase === "open" || t.phase === "wrap-up") && a(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function rf(e) {
+	let { value: t } = e.facts, n = Z(t) && B(), r = (t.phase === "open" || t.phase === "wrap-up") && ue(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: K("invite.long"),
-			icon: eo,
+			label: J("invite.long"),
+			icon: dn,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: K("park.long"),
-			icon: ci,
+			label: J("park.long"),
+			icon: ge,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: K("tags.add"),
-			icon: ui,
+			label: J("tags.add"),
+			icon: et,
 			key: "tag",
-			run: () => sa("conversation-tags")
+			run: () => on("conversation-tags")
 		},
-		...i.flatMap((t) => af(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => tl(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: s
+			icon: mn
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function t_(e) {
+function af(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: K(t, { name: q(i) }),
+		label: J(t, { name: Y(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", ci)), ...lf(e).map(n("pull.takeWhom", P))];
+	return [...t.map(n("workbin.resumeWhom", ge)), ...al(e).map(n("pull.takeWhom", ln))];
 }
 // src/desk/commands/commands.ts
-var n_ = () => document.getElementById("write")?.focus();
-function r_(e, t) {
+var of = () => document.getElementById("write")?.focus();
+function sf(e, t) {
 	return [
-		...i_(e, t),
-		...a_(e, t),
-		...o_(e),
-		...t_(e)
+		...cf(e, t),
+		...lf(e, t),
+		...uf(e),
+		...function(e) {
+			let t = {
+				name: "",
+				identifiers: []
+			};
+			return !B() || pi(G.value?.channels, t).length === 0 ? [] : [{
+				group: "others",
+				label: fi("new.title"),
+				icon: _n,
+				run: () => e.newMessage.value = t
+			}];
+		}(e),
+		...af(e)
 	];
 }
-function i_(e, t) {
-	let { value: r } = e.current;
-	if (!r) return [];
-	let { phase: i } = r.facts.value, a = Z(r.facts.value);
+function cf(e, t) {
+	let { value: n } = e.current;
+	if (!n) return [];
+	let { phase: r } = n.facts.value, i = Z(n.facts.value);
 	return [
-		a && {
+		i && {
 			group: "here",
-			label: K("transfer.long"),
-			icon: n,
+			label: J("transfer.long"),
+			icon: y,
 			key: "transfer",
-			run: () => sa("transfer")
+			run: () => on("transfer")
 		},
-		a && {
+		i && {
 			group: "here",
-			label: K("write.toColleagues"),
-			icon: ri,
+			label: J("write.toColleagues"),
+			icon: c,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), n_();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), of();
 			}(e)
 		},
-		(a || i === "wrap-up") && {
+		(i || r === "wrap-up") && {
 			group: "here",
-			label: K("finish.long"),
-			icon: aa,
+			label: J("finish.long"),
+			icon: an,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${nf} [name="disposition"]`), n = document.getElementById(nf)?.contains(document.activeElement);
-				n ? document.querySelector(`#${nf}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${_c} [name="disposition"]`), n = document.getElementById(_c)?.contains(document.activeElement);
+				n ? document.querySelector(`#${_c}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...e_(r),
-		a && {
+		...rf(n),
+		i && {
 			group: "here",
-			label: K("more.close"),
-			icon: L,
-			run: () => r.model.thread.post({ op: "close" })
+			label: J("more.close"),
+			icon: I,
+			run: () => n.model.thread.post({ op: "close" })
 		},
-		i === "open" && {
+		r === "open" && {
 			group: "here",
-			label: K(a ? "more.leave" : "more.leaveCoaching"),
-			icon: na,
-			run: () => r.leave()
+			label: J(i ? "more.leave" : "more.leaveCoaching"),
+			icon: ft,
+			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: K("person.long"),
-			icon: le,
+			label: J("person.long"),
+			icon: nt,
 			key: "person",
 			run: () => t.showPerson()
 		},
-		i === "done" && {
+		r === "done" && {
 			group: "here",
-			label: K("done.close"),
-			icon: L,
-			run: () => e.close(r.session)
+			label: J("done.close"),
+			icon: I,
+			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function a_(e, t) {
-	let [n] = e.offers.value, r = q(n?.nick);
+function lf(e, t) {
+	let [n] = e.offers.value, r = Y(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: K("offer.acceptWhom", { name: r }),
-			icon: aa,
+			label: J("offer.acceptWhom", { name: r }),
+			icon: an,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: K("offer.declineWhom", { name: r }),
-			icon: L,
+			label: J("offer.declineWhom", { name: r }),
+			icon: I,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: K("own.toggle"),
-			icon: P,
+			label: J("own.toggle"),
+			icon: ln,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...ad().map((t) => ({
+		...cc().map((t) => ({
 			group: "self",
-			label: `${K("own.notReady")}: ${id(t)}`,
-			icon: P,
+			label: `${J("own.notReady")}: ${sc(t)}`,
+			icon: ln,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(du).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(nc).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: K(`sound.${e}`),
-			icon: ua,
+			label: J(`sound.${e}`),
+			icon: ir,
 			run: () => function(e) {
-				$.value = e, uu.set("loudness", e), iu(du[e]);
+				$.value = e, tc.set("loudness", e), ps(nc[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: K("keys.title"),
-			icon: lo,
+			label: J("keys.title"),
+			icon: u,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: K("own.signOut"),
-			icon: u,
-			run: () => void la()
+			label: J("own.signOut"),
+			icon: fe,
+			run: () => void lt()
 		}
 	].filter((e) => e !== !1);
 }
-function o_(e) {
+function uf(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2307,44 +2420,44 @@ function o_(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${q(n)}${i}`,
-			icon: ne,
+			label: `${Y(n)}${i}`,
+			icon: w,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: K("keys.next"),
-			icon: no,
+			label: J("keys.next"),
+			icon: ei,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: K("keys.previous"),
-			icon: et,
+			label: J("keys.previous"),
+			icon: g,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function s_({ name: e, nth: t }, n, r) {
+function df({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: n_,
-		part: c_
+		write: of,
+		part: ff
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = r_(n, r).find(({ key: t }) => t === e);
+	let a = sf(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function c_() {
+function ff() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2354,7 +2467,7 @@ function c_() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var l_ = {
+var pf = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2374,12 +2487,12 @@ var l_ = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function u_(e) {
-	return e === "park" || e === "sendAndPark" ? A.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? a().length > 0 : e !== "invite" || x();
+function mf(e) {
+	return e === "park" || e === "sendAndPark" ? G.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? ue().length > 0 : e !== "invite" || B();
 }
-function d_({ onClose: t }) {
-	let n = w(null), r = w(""), i = (e, t) => {
-		if (n.value !== t || [
+function hf({ onClose: e }) {
+	let t = C(null), n = C(""), r = (e, r) => {
+		if (t.value !== r || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -2387,91 +2500,91 @@ function d_({ onClose: t }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : tc(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		r.value = a && ds(t, i) ? "" : K(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), n.value = null;
+		let i = e.key === "Escape" ? null : to(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		n.value = a && _a(r, i) ? "" : J(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return D(ln, {
-		label: K("keys.title"),
+	return A(or, {
+		label: J("keys.title"),
 		class: "key-list",
-		onClose: t,
+		onClose: e,
 		children: [
-			D("h2", { children: K("keys.title") }),
-			D("dl", { children: Object.keys(J).filter(u_).map((e) => D("div", { children: [D("dt", { children: K(l_[e]) }), D("dd", { children: cs.includes(e) ? D("kbd", { children: Y(e) }) : D("button", {
+			A("h2", { children: J("keys.title") }),
+			A("dl", { children: Object.keys(pa).filter(mf).map((e) => A("div", { children: [A("dt", { children: J(pf[e]) }), A("dd", { children: ma.includes(e) ? A("kbd", { children: X(e) }) : A("button", {
 				type: "button",
-				"aria-label": K("keys.change", {
-					command: K(l_[e]),
-					key: Y(e)
+				"aria-label": J("keys.change", {
+					command: J(pf[e]),
+					key: X(e)
 				}),
-				onClick: () => n.value = e,
-				onKeyDown: (t) => i(t, e),
-				onBlur: () => n.value = null,
-				children: D("kbd", { children: n.value === e ? K("keys.press") : Y(e) })
+				onClick: () => t.value = e,
+				onKeyDown: (t) => r(t, e),
+				onBlur: () => t.value = null,
+				children: A("kbd", { children: t.value === e ? J("keys.press") : X(e) })
 			}) })] }, e)) }),
-			D("p", {
+			A("p", {
 				class: "trouble",
 				role: "alert",
-				children: r.value
+				children: n.value
 			}),
-			D("div", {
+			A("div", {
 				class: "row",
-				children: [D("span", {
+				children: [A("span", {
 					class: "grow small-text soft",
-					children: K("keys.how")
-				}), D(e, {
-					onClick: t,
-					children: K("keys.close")
+					children: J("keys.how")
+				}), A(V, {
+					onClick: e,
+					children: J("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var e1 = [
+var gf = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], t1 = {
+], _f = {
 	all: 8,
 	found: 12
 };
-function n1(e, t) {
-	let n = _(t).split(/\s+/).filter(Boolean);
+function ep(e, t) {
+	let n = er(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = _(e).split(/[^\p{L}\p{N}]+/u);
+		let t = er(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function r1({ all: e, customer: t, onContact: n, onClose: r }) {
-	let i = w(""), a = w(0), o = k(null), { contacts: c } = is(x() ? i.value : ""), l = c.map((e) => ({
+function tp({ all: e, customer: t, onContact: n, onClose: r }) {
+	let i = C(""), a = C(0), o = z(null), { contacts: s } = la(B() ? i.value : ""), c = s.map((e) => ({
 		group: "contacts",
-		label: ts(e),
-		detail: os(e),
-		icon: s,
+		label: oa(e),
+		detail: da(e),
+		icon: mn,
 		run: () => n(e)
-	})), u = [...n1(e, i.value), ...l], d = K(x() ? "commands.findContacts" : "commands.find"), f = e1.map((e) => ({
+	})), l = [...ep(e, i.value), ...c], u = J(B() ? "commands.findContacts" : "commands.find"), d = gf.map((e) => ({
 		group: e,
-		rows: u.filter((t) => t.group === e).slice(0, i.value ? t1.found : t1.all)
-	})).filter(({ rows: e }) => e.length), m = f.flatMap((e) => e.rows), h = (e) => {
+		rows: l.filter((t) => t.group === e).slice(0, i.value ? _f.found : _f.all)
+	})).filter(({ rows: e }) => e.length), f = d.flatMap((e) => e.rows), p = (e) => {
 		e && (r(), setTimeout(e.run));
 	};
-	return O(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), D(ln, {
-		label: K("commands.title"),
+	return H(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), A(or, {
+		label: J("commands.title"),
 		class: "palette",
 		onClose: r,
 		children: [
-			D("div", {
+			A("div", {
 				class: "ask",
 				children: [
-					D(p, {}),
-					D("input", {
+					A(ne, {}),
+					A("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": m.length ? `command-${a.value}` : void 0,
-						"aria-label": d,
-						placeholder: d,
+						"aria-activedescendant": f.length ? `command-${a.value}` : void 0,
+						"aria-label": u,
+						placeholder: u,
 						onInput: ({ currentTarget: e }) => {
 							i.value = e.value, a.value = 0;
 						},
@@ -2480,504 +2593,540 @@ function r1({ all: e, customer: t, onContact: n, onClose: r }) {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) a.value = (a.value + t + m.length) % Math.max(1, m.length);
-							else if (e.key === "Enter" && !e.isComposing) h(m[a.value]);
+							if (t) a.value = (a.value + t + f.length) % Math.max(1, f.length);
+							else if (e.key === "Enter" && !e.isComposing) p(f[a.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					D("kbd", { children: "Esc" })
+					A("kbd", { children: "Esc" })
 				]
 			}),
-			D("div", {
+			A("div", {
 				id: "commands",
 				ref: o,
 				role: "listbox",
-				"aria-label": K("commands.title"),
+				"aria-label": J("commands.title"),
 				class: "found",
-				children: [f.map(({ group: e, rows: n }) => D("div", {
+				children: [d.map(({ group: e, rows: n }) => A("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [D("p", {
+					children: [A("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? K("commands.here", { name: t }) : K(`commands.${e}`)
+						children: e === "here" ? J("commands.here", { name: t }) : J(`commands.${e}`)
 					}), n.map((e) => {
-						let t = m.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
-						return D("div", {
+						let t = f.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
+						return A("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
 							"aria-selected": t === a.value,
 							onPointerMove: () => a.value = t,
-							onClick: () => h(e),
+							onClick: () => p(e),
 							children: [
-								D(n, {}),
-								D("span", {
+								A(n, {}),
+								A("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										o && D("span", {
+										o && A("span", {
 											class: "soft small-text",
 											children: o
 										})
 									]
 								}),
-								r && D("kbd", { children: Y(r) })
+								r && A("kbd", { children: X(r) })
 							]
 						}, t);
 					})]
-				}, e)), m.length === 0 && D("p", {
+				}, e)), f.length === 0 && A("p", {
 					class: "group",
-					children: K("commands.none")
+					children: J("commands.none")
 				})]
 			}),
-			D("p", {
+			A("p", {
 				class: "how",
-				children: [D("span", { children: [
-					D("kbd", { children: "↑" }),
+				children: [A("span", { children: [
+					A("kbd", { children: "↑" }),
 					" ",
-					D("kbd", { children: "↓" }),
+					A("kbd", { children: "↓" }),
 					" ",
-					K("commands.choose")
-				] }), D("span", { children: [
-					D("kbd", { children: "Enter" }),
+					J("commands.choose")
+				] }), A("span", { children: [
+					A("kbd", { children: "Enter" }),
 					" ",
-					K("commands.do")
+					J("commands.do")
 				] })]
 			})
 		]
 	});
 }
+// src/desk/sheet/NewMessage.tsx
+function np({ desk: e }) {
+	let { value: t } = e.newMessage;
+	return t ? A(ci, {
+		recipient: t,
+		onStarted: (t) => e.showAssigned(t),
+		onClose: () => e.newMessage.value = null
+	}) : null;
+}
 // src/desk/sheet/Trouble.tsx
-function i1({ desk: t }) {
-	return t.trouble.value ? D("p", {
+function rp({ desk: e }) {
+	return e.trouble.value ? A("p", {
 		class: "toast",
 		role: "alert",
-		children: [t.trouble.value, D(e, {
+		children: [e.trouble.value, A(V, {
 			bare: !0,
 			small: !0,
-			icon: L,
-			iconLabel: K("trouble.close"),
-			onClick: () => t.trouble.value = ""
+			icon: I,
+			iconLabel: J("trouble.close"),
+			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function a1({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, i = q(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return D("section", {
+function ip({ one: e }) {
+	let { nick: t, contact: n, data: r } = e.facts.value, i = Y(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return A("section", {
 		class: "contact-section",
-		children: [D("div", {
+		children: [A("div", {
 			class: "row who",
-			children: [D(ot, {
+			children: [A(pr, {
 				name: i,
 				class: "big"
-			}), D("div", {
+			}), A("div", {
 				class: "grow",
-				children: [D("h2", {
+				children: [A("h2", {
 					dir: "auto",
 					children: i
-				}), D(o1, { facts: e.facts.value })]
+				}), A(ap, { facts: e.facts.value })]
 			})]
-		}), D("dl", {
+		}), A("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => D(as, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => A(ua, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function o1({ facts: { identity: e, link: t } }) {
+function ap({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
-	return D("p", {
+	return A("p", {
 		class: "small-text soft row",
-		children: [n ? D(at, {
+		children: [n ? A(E, {
 			size: "small",
 			class: "proved"
-		}) : D(le, { size: "small" }), D("span", {
+		}) : A(nt, { size: "small" }), A("span", {
 			class: "cut",
-			children: e ? K("person.proved", { identity: I(e) }) : K(n ? "person.verified" : "person.said")
+			children: e ? J("person.proved", { identity: h(e) }) : J(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function s1({ one: e }) {
-	let { link: t, nick: n, unit: r, contact: i, data: a, phase: o } = e.facts.value, { session: s } = e, c = es(t?.contact_id ?? s, s, t?.seq), l = t?.previous;
-	return D(rs, {
-		contact: c,
+function op({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = aa(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = {
+		name: m?.attributes.name ?? r,
+		identifiers: m?.identifiers ?? []
+	};
+	return A(ca, {
+		contact: f,
 		conversation: {
-			session: s,
-			name: q(n),
-			unit: r,
-			attributes: i,
+			session: d,
+			name: Y(r),
+			unit: i,
+			attributes: a,
 			revision: JSON.stringify([
-				t?.seq,
-				c.profile.data.value?.version,
-				a
+				n?.seq,
+				f.profile.data.value?.version,
+				o
 			])
 		},
-		status: D(o1, { facts: e.facts.value }),
-		readOnly: o === "done",
-		selected: e.past.value?.session,
-		onOpen: (t) => e.past.value = t,
-		children: [Object.entries(a).map(([e, t]) => D(as, {
+		status: A(ap, { facts: t.facts.value }),
+		actions: A(W, { children: [A(ta, {
+			recipient: h,
+			onOpen: (t) => e.newMessage.value = t
+		}), !l && A(ra, {
+			session: d,
+			name: Y(r),
+			isOnChannel: c !== "",
+			revision: u
+		})] }),
+		readOnly: s === "done",
+		selected: t.past.value?.session,
+		onOpen: (e) => t.past.value = e,
+		children: [Object.entries(o).map(([e, t]) => A(ua, {
 			name: e,
 			value: t
-		}, e)), l && D(ns, {
-			label: K("person.previous"),
+		}, e)), p && A(sa, {
+			label: J("person.previous"),
 			children: [
-				G(l.agent),
+				M(p.agent),
 				", ",
-				ao(l.at)
+				ai(p.at)
 			]
 		})]
 	});
 }
 // src/desk/state/past.ts
-var c1 = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function l1(e, t) {
-	let { records: n } = await T("GET /v1/records", { query: {
+var sp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function cp(e, t) {
+	let { records: n } = await F("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && c1(t, n));
+	return n.filter((n) => n.session !== e && sp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var u1 = 5;
-function d1({ one: t }) {
-	let n = w([]), r = w(!1), { session: i } = t;
-	if (de(() => {
-		let { contact: e, identity: r } = t.facts.value;
-		!A.value || !r && Object.keys(e).every((e) => e === "name") || n.peek().length || l1(i, {
-			contact: e,
-			identity: r
+var lp = 5;
+function up({ one: e }) {
+	let t = C([]), n = C(!1), { session: r } = e;
+	if (ot(() => {
+		let { contact: n, identity: i } = e.facts.value;
+		!G.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || cp(r, {
+			contact: n,
+			identity: i
 		}).then((e) => {
-			n.value = e;
+			t.value = e;
 		}).catch(() => {});
-	}), n.value.length === 0) return null;
-	let a = r.value ? n.value : n.value.slice(0, u1);
-	return D("section", { children: [
-		D("h2", { children: [
-			K("earlier.title"),
+	}), t.value.length === 0) return null;
+	let i = n.value ? t.value : t.value.slice(0, lp);
+	return A("section", { children: [
+		A("h2", { children: [
+			J("earlier.title"),
 			" ",
-			D("span", {
+			A("span", {
 				class: "small-text soft",
-				children: n.value.length
+				children: t.value.length
 			})
 		] }),
-		D("ul", {
+		A("ul", {
 			class: "past",
-			children: a.map((e) => D("li", { children: D("button", {
+			children: i.map((t) => A("li", { children: A("button", {
 				type: "button",
-				"aria-current": t.past.value?.session === e.session ? "true" : void 0,
-				onClick: () => t.past.value = e,
+				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
+				onClick: () => e.past.value = t,
 				children: [
-					D(ne, { size: "small" }),
-					D("span", {
+					A(w, { size: "small" }),
+					A("span", {
 						class: "cut",
-						children: [R(e.service), e.disposition && y(e.disposition)].filter(Boolean).join(", ")
+						children: [fr(t.service), t.disposition && N(t.disposition)].filter(Boolean).join(", ")
 					}),
-					D("time", {
-						dateTime: e.started,
-						children: ro(e.started)
+					A("time", {
+						dateTime: t.started,
+						children: ae(t.started)
 					})
 				]
-			}) }, e.session))
+			}) }, t.session))
 		}),
-		a.length < n.value.length && D(e, {
+		i.length < t.value.length && A(V, {
 			bare: !0,
 			small: !0,
-			onClick: () => r.value = !0,
-			children: K("earlier.all", { count: n.value.length })
+			onClick: () => n.value = !0,
+			children: J("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var e0 = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? K("people.you") : n.party(e)?.nick || (t ? G(t) : "");
-function t0({ one: t }) {
-	let { notes: n, phase: r } = t.facts.value, i = w(!1), a = t.draft("note"), o = r === "open" || r === "wrap-up";
-	return !o && n.length === 0 ? null : D("section", { children: [
-		D("h2", { children: [K("notes.title"), o && !i.value && D(e, {
+var dp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? M(t) : "");
+function fp({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, r = C(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : A("section", { children: [
+		A("h2", { children: [J("notes.title"), a && !r.value && A(V, {
 			bare: !0,
 			small: !0,
-			icon: oo,
-			onClick: () => i.value = !0,
-			children: K("notes.add")
+			icon: ce,
+			onClick: () => r.value = !0,
+			children: J("notes.add")
 		})] }),
-		n.map((e) => D("div", {
+		t.map((t) => A("div", {
 			class: "saved-note",
-			children: [D(li, {
-				text: e.text,
+			children: [A(se, {
+				text: t.text,
 				markdown: !0
-			}), D("span", {
+			}), A("span", {
 				class: "small-text soft",
 				children: [
-					e0(e, t),
+					dp(t, e),
 					" ",
-					dt(e.at)
+					o(t.at)
 				]
 			})]
-		}, e.seq)),
-		i.value && D("form", {
+		}, t.seq)),
+		r.value && A("form", {
 			class: "new-note",
-			onSubmit: (e) => {
-				e.preventDefault(), a.value.trim() && t.model.thread.post({
+			onSubmit: (t) => {
+				t.preventDefault(), i.value.trim() && e.model.thread.post({
 					op: "note",
-					text: a.value.trim()
-				}), a.value = "", i.value = !1;
+					text: i.value.trim()
+				}), i.value = "", r.value = !1;
 			},
-			children: [D("textarea", {
+			children: [A("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": K("notes.text"),
-				value: a.value,
+				"aria-label": J("notes.text"),
+				value: i.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => a.value = e.value
-			}), D("div", {
+				onInput: ({ currentTarget: e }) => i.value = e.value
+			}), A("div", {
 				class: "row",
-				children: [D(e, {
+				children: [A(V, {
 					type: "submit",
 					small: !0,
-					children: K("notes.save")
-				}), D(e, {
+					children: J("notes.save")
+				}), A(V, {
 					bare: !0,
 					small: !0,
-					onClick: () => i.value = !1,
-					children: K("notes.later")
+					onClick: () => r.value = !1,
+					children: J("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function n0({ one: e }) {
+function pp({ one: e }) {
 	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return i.length === 0 ? null : D("section", { children: [D("h2", { children: K("people.title") }), D("ul", {
+	return i.length === 0 ? null : A("section", { children: [A("h2", { children: J("people.title") }), A("ul", {
 		class: "people",
-		children: [i.map((t) => D("li", {
-			class: r0(t) ? "unseen-by-customer" : "",
+		children: [i.map((t) => A("li", {
+			class: mp(t) ? "unseen-by-customer" : "",
 			children: [
-				D(ot, {
+				A(pr, {
 					name: t.nick ?? "",
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: ai } : {}
+					...t.role === "bot" ? { icon: _t } : {}
 				}),
-				D("span", {
+				A("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? K("people.you") : q(t.nick)
+					children: t.party === n ? J("people.you") : Y(t.nick)
 				}),
-				D("span", {
+				A("span", {
 					class: "small-text soft",
-					children: i0(t, e)
+					children: hp(t, e)
 				}),
-				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => D(of, {
+				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => A(nl, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => D(sf, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => A(rl, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var r0 = ({ audience: e = "all" }) => e !== "all";
-function i0(e, t) {
-	if (e.away) return K("people.away");
-	if (t.model.typists.value.has(e.party)) return K("people.writes");
+var mp = ({ audience: e = "all" }) => e !== "all";
+function hp(e, t) {
+	if (e.away) return J("people.away");
+	if (t.model.typists.value.has(e.party)) return J("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? K(`people.${n.mode}`) : e.audience === "supervisors" ? K("people.watches") : r0(e) ? K("people.coaches") : e.role === "customer" ? K("people.customer") : e.party === t.facts.value.me ? K("people.youAnswer") : K(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : mp(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function a0({ one: t, isOpen: n, onClose: r }) {
+function gp({ desk: e, one: t, isOpen: n, onClose: r }) {
 	let { phase: i, audience: a, invitedAs: o } = t.facts.value;
-	return D("aside", {
+	return A("aside", {
 		class: `side ${n ? "open" : ""}`,
-		"aria-label": K("person.title"),
+		"aria-label": J("person.title"),
 		children: [
-			D(e, {
+			A(V, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: L,
-				iconLabel: K("person.close"),
+				icon: I,
+				iconLabel: J("person.close"),
 				onClick: r
 			}),
-			x() && i !== "taking" ? D(s1, { one: t }) : D(j, { children: [D(a1, { one: t }), !x() && D(d1, { one: t }, t.session)] }),
-			D(t0, { one: t }),
-			D(n0, { one: t }),
-			a === "all" && !o && D(rf, {
+			B() && i !== "taking" ? A(op, {
+				desk: e,
+				one: t
+			}) : A(W, { children: [A(ip, { one: t }), !B() && A(up, { one: t }, t.session)] }),
+			A(fp, { one: t }),
+			A(pp, { one: t }),
+			a === "all" && !o && A(el, {
 				one: t,
 				hidden: i === "done" || i === "taking"
 			}),
-			t.canPark && D(nm, { one: t })
+			t.canPark && A(iu, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var o0 = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, s0 = E(o0());
-addEventListener("hashchange", () => s0.value = o0());
-function c0({ desk: e, session: t }) {
-	O(() => dn(() => e.socket.lastReceivedAt), [e]);
-	let n = w(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
-	return D("div", {
+var _p = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, em = P(_p());
+addEventListener("hashchange", () => em.value = _p());
+function tm({ desk: e, session: t }) {
+	H(() => rt(() => e.socket.lastReceivedAt), [e]);
+	let n = C(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+	return A("div", {
 		class: "staff desk embedded",
-		children: [D("main", { children: [r && !i ? D("div", {
-			class: "panel",
-			"data-phase": r.facts.value.phase,
-			"data-session": t,
-			children: [D(sg, {
-				desk: e,
-				one: r,
-				onPerson: () => n.value = !n.value
-			}), D(a0, {
-				one: r,
-				isOpen: n.value,
-				onClose: () => n.value = !1
-			})]
-		}) : D("section", {
-			class: "sheet wide",
-			"aria-label": K("empty.title"),
-			children: D("div", {
-				class: "empty",
-				children: i ? D("ul", {
-					"aria-label": K("offer.title"),
-					children: D(ic, {
-						offer: i,
-						rings: !0,
-						onAccept: () => e.accept(i),
-						onDecline: () => e.decline(i)
+		children: [
+			A("main", { children: [r && !i ? A("div", {
+				class: "panel",
+				"data-phase": r.facts.value.phase,
+				"data-session": t,
+				children: [A(gd, {
+					desk: e,
+					one: r,
+					onPerson: () => n.value = !n.value
+				}), A(gp, {
+					desk: e,
+					one: r,
+					isOpen: n.value,
+					onClose: () => n.value = !1
+				})]
+			}) : A("section", {
+				class: "sheet wide",
+				"aria-label": J("empty.title"),
+				children: A("div", {
+					class: "empty",
+					children: i ? A("ul", {
+						"aria-label": J("offer.title"),
+						children: A(ao, {
+							offer: i,
+							rings: !0,
+							onAccept: () => e.accept(i),
+							onDecline: () => e.decline(i)
+						})
+					}) : A("p", {
+						role: "status",
+						children: J("embedded.notYours")
 					})
-				}) : D("p", {
-					role: "status",
-					children: K("embedded.notYours")
 				})
+			}), A(rp, { desk: e })] }),
+			A(np, { desk: e }),
+			A("footer", {
+				class: `status ${at.value ? "" : "lost"}`,
+				children: [
+					A("h1", {
+						class: "unseen",
+						children: "Holdfast"
+					}),
+					A("span", { class: "grow" }),
+					A(nr, { state: e.socket.state.value })
+				]
 			})
-		}), D(i1, { desk: e })] }), D("footer", {
-			class: `status ${ur.value ? "" : "lost"}`,
-			children: [
-				D("h1", {
-					class: "unseen",
-					children: "Holdfast"
-				}),
-				D("span", { class: "grow" }),
-				D(sr, { state: e.socket.state.value })
-			]
-		})]
+		]
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function l0({ desk: e }) {
-	let t = un.value.filter(({ personal: e, own: t }) => e && !t);
-	return D(j, { children: [e.workbins.listings.value.map((t) => D(u0, {
+function nm({ desk: e }) {
+	let t = tn.value.filter(({ personal: e, own: t }) => e && !t);
+	return A(W, { children: [e.workbins.listings.value.map((t) => A(rm, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && D("select", {
+	}, t.workbin)), t.length > 0 && A("select", {
 		class: "field colleague-workbin",
-		"aria-label": K("workbin.colleague"),
+		"aria-label": J("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [D("option", {
+		children: [A("option", {
 			value: "",
-			children: K("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => D("option", {
+			children: J("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => A("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function u0({ desk: t, listing: n }) {
-	let { workbin: r, hasMore: i } = n, a = n.entries.filter(({ session: e }) => !t.isActive(e));
-	if (a.length === 0 && r !== t.workbins.colleague.value) return null;
-	let o = sn(r);
-	return D("section", {
+function rm({ desk: e, listing: t }) {
+	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
+	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
+	let a = hr(n);
+	return A("section", {
 		class: "workbin",
-		"aria-label": o,
+		"aria-label": a,
 		children: [
-			D("h2", { children: [
-				D("b", { children: o }),
+			A("h2", { children: [
+				A("b", { children: a }),
 				" ",
-				a.length,
-				i && "+",
+				i.length,
+				r && "+",
 				" ",
-				D("span", { children: K("workbin.order") })
+				A("span", { children: J("workbin.order") })
 			] }),
-			D("ul", { children: a.map((e) => D(d0, {
-				desk: t,
-				entry: e
-			}, e.session)) }),
-			i && D(e, {
+			A("ul", { children: i.map((t) => A(im, {
+				desk: e,
+				entry: t
+			}, t.session)) }),
+			r && A(V, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => t.workbins.showMore(r),
-				children: K("workbin.more")
+				onClick: () => e.workbins.showMore(n),
+				children: J("workbin.more")
 			})
 		]
 	});
 }
-function d0({ desk: t, entry: n }) {
-	let { session: r, nick: i, due: a, unread: o } = n, s = q(i), c = t.preview.value?.session === r;
-	return D("li", {
+function im({ desk: e, entry: t }) {
+	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = Y(r), c = e.preview.value?.session === n;
+	return A("li", {
 		class: "takeable",
-		children: [D("button", {
+		children: [A("button", {
 			type: "button",
-			class: `line brief ${o ? "unread" : ""} ${c ? "here" : ""}`,
+			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
 			"aria-current": c ? "true" : void 0,
-			onClick: () => t.showPreview(n),
+			onClick: () => e.showPreview(t),
 			children: [
-				D(ci, {}),
-				D("span", {
+				A(ge, {}),
+				A("span", {
 					class: "name",
-					children: [D("b", {
-						class: "cut",
-						dir: "auto",
-						children: s
-					}), o && D("span", {
-						class: "count",
-						children: K("workbin.unread")
-					})]
+					children: [
+						A("b", {
+							class: "cut",
+							dir: "auto",
+							children: s
+						}),
+						a && A("span", {
+							class: "count",
+							children: J("workbin.unread")
+						}),
+						A(q, {
+							channel: o.channel,
+							bare: !0
+						})
+					]
 				}),
-				D("span", {
+				A("span", {
 					class: "time",
-					children: U(a, B.value)
+					children: D(i, j.value)
 				})
 			]
-		}), D(e, {
+		}), A(V, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("workbin.resumeWhom", { name: s }),
-			disabled: t.pulling.value.has(r),
-			onClick: () => void t.pull(r),
-			children: K("workbin.resume")
+			"aria-label": J("workbin.resumeWhom", { name: s }),
+			disabled: e.pulling.value.has(n),
+			onClick: () => void e.pull(n),
+			children: J("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var ev = [
+var am = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function tv({ phase: e, since: t }) {
+function om({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var nv = {
-	waiting: (e, t) => rv(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => rv(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => rv(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => rv(t.doneAt, e.doneAt)
-}, rv = (e, t) => e < t ? -1 : +(e > t);
-function iv(e) {
-	let t = (t) => e.filter(({ facts: e }) => tv(e) === t).sort((e, n) => nv[t](e.facts, n.facts)).map(({ session: e }) => e);
+var sm = {
+	waiting: (e, t) => cm(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => cm(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => cm(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => cm(t.doneAt, e.doneAt)
+}, cm = (e, t) => e < t ? -1 : +(e > t);
+function lm(e) {
+	let t = (t) => e.filter(({ facts: e }) => om(e) === t).sort((e, n) => sm[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -2985,15 +3134,15 @@ function iv(e) {
 		finished: t("finished")
 	};
 }
-function av(e) {
+function um(e) {
 	let t;
-	return S(() => {
+	return O(() => {
 		let n = e();
-		return t = t && ev.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && am.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function ov(e, t) {
-	let n = new Set(ev.flatMap((e) => t[e])), r = new Set(ev.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function dm(e, t) {
+	let n = new Set(am.flatMap((e) => t[e])), r = new Set(am.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3002,146 +3151,150 @@ function ov(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var sv = 300;
-function cv({ one: e, isHere: n, brief: r, onOpen: i }) {
-	let { nick: a, last: o, since: s, phase: c, customer: l, invitedAs: u } = e.facts.value, { value: d } = e.unread, f = q(a), p = e.model.typists.value.has(l), m = o?.by === e.facts.value.customer, h = W(() => !o || m ? o?.text ?? "" : t(o.text), [o, m]), g = n || c === "done" ? "" : e.unsent, _ = g || (p ? K("line.writes") : c === "taking" ? K("line.taking") : h), v = D("span", {
-		class: `last cut ${p ? "writes" : ""}`,
+var fm = 300;
+function pm({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, p = Y(i), m = e.model.typists.value.has(c), h = a?.by === e.facts.value.customer, g = K(() => !a || h ? a?.text ?? "" : f(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? J("line.writes") : s === "taking" ? J("line.taking") : g), y = A("span", {
+		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
-		children: [g && D("b", {
+		children: [_ && A("b", {
 			class: "draft",
-			children: [K("line.draft"), " "]
-		}), _]
-	}), y = s && !r ? H(s) : 0, b = sc(e.facts.value);
-	return D("li", { children: D("button", {
+			children: [J("line.draft"), " "]
+		}), v]
+	}), b = o && !n ? le(o) : 0, S = co(e.facts.value);
+	return A("li", { children: A("button", {
 		type: "button",
-		class: `line ${r ? "brief" : `tide ${b || y >= sv ? "hot" : y >= sv * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${n ? "here" : ""}`,
-		"aria-current": n ? "true" : void 0,
+		class: `line ${n ? "brief" : `tide ${S || b >= fm ? "hot" : b >= fm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
+		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": b ? 1 : y / sv },
-		onClick: () => i(e.session),
+		style: { "--t": S ? 1 : b / fm },
+		onClick: () => r(e.session),
 		children: [
-			D(ne, {}),
-			D("span", {
+			A(ia, { channel: u }),
+			A("span", {
 				class: "name",
 				children: [
-					D("b", {
+					A("b", {
 						class: "cut",
 						dir: "auto",
-						children: f
+						children: p
 					}),
-					d > 0 && D("span", {
+					d > 0 && A("span", {
 						class: "count",
-						children: [d, D("span", {
+						children: [d, A("span", {
 							class: "unseen",
-							children: [" ", K("line.unread", { count: d })]
+							children: [" ", J("line.unread", { count: d })]
 						})]
 					}),
-					b && D("span", {
+					A(q, {
+						channel: u,
+						bare: !0
+					}),
+					S && A("span", {
 						class: "overdue",
-						children: K("line.overdue")
+						children: J("line.overdue")
 					}),
-					u && D("span", {
-						class: `invited ${u}`,
-						children: K(`invite.${u}`)
+					l && A("span", {
+						class: `invited ${l}`,
+						children: J(`invite.${l}`)
 					}),
-					r && v
+					n && y
 				]
 			}),
-			D("span", {
+			A("span", {
 				class: "time",
-				children: s && !r ? V(y) : o && D(lv, { at: o.at })
+				children: o && !n ? x(b) : a && A(mm, { at: a.at })
 			}),
-			!r && v
+			!n && y
 		]
 	}) });
 }
-function lv({ at: e }) {
-	let t = Math.floor(H(e) / 60);
-	return t < 1 ? D(j, { children: K("line.now") }) : t < 60 ? D(j, { children: K("line.minutes", { minutes: t }) }) : D(j, { children: ar(e, B.value) === 0 ? dt(e) : ro(e, B.value) });
+function mm({ at: e }) {
+	let t = Math.floor(le(e) / 60);
+	return t < 1 ? A(W, { children: J("line.now") }) : t < 60 ? A(W, { children: J("line.minutes", { minutes: t }) }) : A(W, { children: p(e, j.value) === 0 ? o(e) : ae(e, j.value) });
 }
 // src/desk/list/Lines.tsx
-var uv = 8e3, dv = {
+var hm = 8e3, gm = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function ey({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = ry(e), { value: o } = e.offers;
-	return D("aside", {
+function _m({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = nh(e), { value: o } = e.offers;
+	return A("aside", {
 		class: "lines",
-		"aria-label": K("list.title"),
+		"aria-label": J("list.title"),
 		children: [
-			D("h1", {
+			A("h1", {
 				class: "unseen",
-				children: K("list.title")
+				children: J("list.title")
 			}),
-			D(od, {
+			A(lc, {
 				desk: e,
 				onCommands: t
 			}),
-			D("p", {
+			A("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && X(o[0], "notify.offer")
+				children: o[0] && io(o[0], "notify.offer")
 			}),
-			D(ty, { desk: e }),
-			D(sd, { desk: e }),
-			D("ul", {
+			A(eh, { desk: e }),
+			A(uc, { desk: e }),
+			A("ul", {
 				class: "offers",
-				"aria-label": K("offer.title"),
-				children: o.map((t, n) => D(ic, {
+				"aria-label": J("offer.title"),
+				children: o.map((t, n) => A(ao, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			D("div", {
+			A("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					ev.map((t) => (t === "waiting" || r[t].length > 0) && D(ny, {
+					am.map((t) => (t === "waiting" || r[t].length > 0) && A(th, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					D(uf, { desk: e }),
-					D(l0, { desk: e })
+					A(ol, { desk: e }),
+					A(nm, { desk: e })
 				]
 			})
 		]
 	});
 }
-function ty({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(sc).map(({ nick: e }) => K("sheet.overdue", { name: I(q(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => K("workbin.wrote", { name: I(q(e)) }))];
-	return D("p", {
+function eh({ desk: e }) {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(co).map(({ nick: e }) => J("sheet.overdue", { name: h(Y(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => J("workbin.wrote", { name: h(Y(e)) }))];
+	return A("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function ny({ part: e, order: t, desk: n, onOpen: r }) {
+function th({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return D("section", {
+	return A("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [D("h2", { children: [
-			D("b", {
+		children: [A("h2", { children: [
+			A("b", {
 				id: i,
-				children: K(`list.${e}`)
+				children: J(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && D("span", { children: K(dv[e]) })
-		] }), D("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && A("span", { children: J(gm[e]) })
+		] }), A("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? D(cv, {
+			return i ? A(pm, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -3150,87 +3303,91 @@ function ny({ part: e, order: t, desk: n, onOpen: r }) {
 		}) })]
 	});
 }
-function ry(e) {
-	let t = w(!1), n = k(e.order.peek()), r = k(void 0), { value: i } = e.order;
-	n.current = t.value ? ov(n.current, i) : i;
+function nh(e) {
+	let t = C(!1), n = z(e.order.peek()), r = z(void 0), { value: i } = e.order;
+	n.current = t.value ? dm(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return O(() => a, []), {
+	return H(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, uv), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, hm), t.value = !0;
 		},
 		onRest: a
 	};
 }
 // src/desk/list/Status.tsx
-var iy = 2, ay = ({ frame: e }) => e.op === "send" || e.op === "note";
-function oy({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${I(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ay).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, iy);
-	return D(j, { children: [
-		t && D("span", { children: [
-			D("b", { children: n }),
+var rh = 2, ih = ({ frame: e }) => e.op === "send" || e.op === "note";
+function ah({ desk: e }) {
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${h(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ih).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, rh);
+	return A(W, { children: [
+		t && A("span", { children: [
+			A("b", { children: n }),
 			" ",
-			K(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			J(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		r && D("span", {
+		r && A("span", {
 			class: "cut",
-			children: K("status.external", { names: r })
+			children: J("status.external", { names: r })
 		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => D("span", { children: [
-			M(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => A("span", { children: [
+			R(e),
 			":",
 			" ",
-			t ? K("status.line", {
+			t ? J("status.line", {
 				count: t,
-				time: n ? V(H(n)) : ""
-			}) : K("status.nobody")
+				time: n ? x(le(n)) : ""
+			}) : J("status.nobody")
 		] }, e)),
-		!ur.value && D(j, { children: [i > 0 && D("span", { children: K("status.unsent", { count: i }) }), D("button", {
+		!at.value && A(W, { children: [i > 0 && A("span", { children: J("status.unsent", { count: i }) }), A("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: K("status.try")
+			children: J("status.try")
 		})] }),
-		eu.value && $.value !== "off" && D("span", {
+		ls.value && $.value !== "off" && A("span", {
 			class: "mute",
-			children: K("status.mute")
+			children: J("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
-function sy({ desk: t, entry: n }) {
-	let r = t.workbins.find(n.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? n, u = q(a), d = c ? K("workbin.wrote", { name: I(u) }) : K("done.parked", { due: U(s) });
-	return D("section", {
+function oh({ desk: e, entry: t }) {
+	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = Y(i), u = s ? J("workbin.wrote", { name: h(l) }) : J("done.parked", { due: D(o) });
+	return A("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": K("sheet.title", { name: u }),
+		"aria-label": J("sheet.title", { name: l }),
 		children: [
-			D("header", { children: [D("h2", {
-				class: "cut",
-				dir: "auto",
-				children: u
-			}), D("span", {
-				class: "soft cut grow",
-				children: R(o)
-			})] }),
-			D(eh, { session: i }, l.last_activity),
-			D("div", {
+			A("header", { children: [
+				A("h2", {
+					class: "cut",
+					dir: "auto",
+					children: l
+				}),
+				A(q, { channel: c.channel }),
+				A("span", {
+					class: "soft cut grow",
+					children: fr(a)
+				})
+			] }),
+			A(mu, { session: r }, c.last_activity),
+			A("div", {
 				class: "done row",
 				children: [
-					D("span", {
+					A("span", {
 						class: "grow",
-						children: r ? d : K("workbin.gone")
+						children: n ? u : J("workbin.gone")
 					}),
-					r && D(e, {
+					n && A(V, {
 						primary: !0,
-						disabled: t.pulling.value.has(i),
-						onClick: () => void t.pull(i),
-						children: K("workbin.resume")
+						disabled: e.pulling.value.has(r),
+						onClick: () => void e.pull(r),
+						children: J("workbin.resume")
 					}),
-					D(e, {
-						onClick: () => t.choose(t.near(0) ?? null, !1),
-						children: K("done.close")
+					A(V, {
+						onClick: () => e.choose(e.near(0) ?? null, !1),
+						children: J("done.close")
 					})
 				]
 			})
@@ -3238,73 +3395,73 @@ function sy({ desk: t, entry: n }) {
 	});
 }
 // src/desk/sheet/Empty.tsx
-function cy({ desk: t }) {
-	let n = t.own.value?.state === "ready", r = t.order.value.waiting[0] ?? t.workbins.unread.value[0] ?? lf(t)[0], [i] = t.offers.value;
-	return i ? D("section", {
+function sh({ desk: e }) {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? al(e)[0], [r] = e.offers.value;
+	return r ? A("section", {
 		class: "sheet wide",
-		"aria-label": K("empty.title"),
-		children: D("div", {
+		"aria-label": J("empty.title"),
+		children: A("div", {
 			class: "empty",
 			children: [
-				D(ly, {}),
-				D("h2", { children: X(i, "title.offer") }),
-				D("p", { children: K("empty.offer", { key: Y("accept") }) })
+				A(ch, {}),
+				A("h2", { children: io(r, "title.offer") }),
+				A("p", { children: J("empty.offer", { key: X("accept") }) })
 			]
 		})
-	}) : D("section", {
+	}) : A("section", {
 		class: "sheet wide",
-		"aria-label": K("empty.title"),
-		children: D("div", {
+		"aria-label": J("empty.title"),
+		children: A("div", {
 			class: "empty",
 			children: [
-				D(ly, {}),
-				D("h2", { children: K(r ? "empty.some" : "empty.nobody") }),
-				D("p", { children: K(n ? "empty.ready" : "empty.notReady") }),
-				!n && t.own.value && D(e, {
+				A(ch, {}),
+				A("h2", { children: J(n ? "empty.some" : "empty.nobody") }),
+				A("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && A(V, {
 					primary: !0,
 					onClick: () => {
-						ed(), t.go("ready");
+						rc(), e.go("ready");
 					},
-					children: K("own.go")
+					children: J("own.go")
 				})
 			]
 		})
 	});
 }
-var ly = () => D("svg", {
+var ch = () => A("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		D("path", {
+		A("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		D("path", {
+		A("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		D("path", {
+		A("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		D("path", {
+		A("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		D("path", {
+		A("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
-}), uy = 10, dy = 3e4, e2 = [200, 2e3], t2 = class {
+}), lh = 10, uh = 3e4, dh = [200, 2e3], fh = class {
 	constructor() {
-		N(this, "resource", new te(() => this.read())), N(this, "listings", S(() => this.resource.data.value ?? [])), N(this, "unread", S(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), N(this, "colleague", E("")), N(this, "pages", new Map()), N(this, "timers", []), N(this, "poll", void 0);
+		k(this, "resource", new ii(() => this.read())), k(this, "listings", O(() => this.resource.data.value ?? [])), k(this, "unread", O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), k(this, "colleague", P("")), k(this, "pages", new Map()), k(this, "timers", []), k(this, "poll", void 0);
 	}
 	start() {
-		this.poll = setInterval(() => document.hidden || void this.resource.load(), dy);
+		this.poll = setInterval(() => document.hidden || void this.resource.load(), uh);
 	}
 	stop() {
 		clearInterval(this.poll);
@@ -3313,7 +3470,7 @@ var ly = () => D("svg", {
 	}
 	refresh() {
 		for (let e of this.timers) clearTimeout(e);
-		this.timers = e2.map((e) => setTimeout(() => void this.resource.load(), e));
+		this.timers = dh.map((e) => setTimeout(() => void this.resource.load(), e));
 	}
 	find(e) {
 		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
@@ -3325,19 +3482,19 @@ var ly = () => D("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!A.peek()?.services.some((e) => e.async)) return [];
-		un.value = (await T("GET /v1/workbins", {})).workbins;
-		let e = un.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!G.peek()?.services.some((e) => e.async)) return [];
+		tn.value = (await F("GET /v1/workbins", {})).workbins;
+		let e = tn.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await T("GET /v1/workbins/{workbin}", {
+			let e = await F("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
-					limit: uy
+					limit: lh
 				}
 			});
 			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
@@ -3350,30 +3507,30 @@ var ly = () => D("svg", {
 	}
 };
 // src/desk/state/board.ts
-async function n2(e) {
-	await nn() && e.send({
+async function ph(e) {
+	await ur() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
-var r2 = class {
-	constructor(e, t, n) {
-		N(this, "session", void 0), N(this, "model", void 0), N(this, "facts", void 0), N(this, "unread", void 0), N(this, "to", E("all")), N(this, "fresh", E(void 0)), N(this, "past", E(null)), N(this, "dialog", E(null)), N(this, "store", void 0), N(this, "seen", E(0)), N(this, "next", oc), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
-			serverStarts: n,
+var mh = class {
+	constructor(e, n, r) {
+		k(this, "session", void 0), k(this, "model", void 0), k(this, "facts", void 0), k(this, "unread", void 0), k(this, "to", P("all")), k(this, "fresh", P(void 0)), k(this, "past", P(null)), k(this, "dialog", P(null)), k(this, "store", void 0), k(this, "seen", P(0)), k(this, "next", so), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
+			serverStarts: r,
 			onEvent: (e) => {
-				this.next = cc(this.next, e, t.agent);
+				this.next = lo(this.next, e, n.agent);
 			}
-		}), this.facts = S(() => this.model.events.value.length ? this.next : oc), C(() => {
+		}), this.facts = O(() => this.model.events.value.length ? this.next : so), t(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = S(() => this.news().length);
+		}), this.unread = O(() => this.news().length);
 	}
 	draft(e) {
-		return ue(this.store, `session.${this.session}.draft.${e}`);
+		return b(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3382,7 +3539,7 @@ var r2 = class {
 		this.to.value = t.audience === "staff" ? "staff" : "all";
 		let n = this.draft(this.to.value);
 		n.value = n.value ? `${e}
-${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.content));
+${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.content)), t.reply_to && (this.draft("quote").value = String(t.reply_to));
 	}
 	forget(e) {
 		let { value: t } = this.model.outbox;
@@ -3396,7 +3553,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return Z(e) && ae(e.service)?.async === !0;
+		return Z(e) && rr(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -3406,11 +3563,11 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = C(() => {
+		let n = this.lastShown, r = t(() => {
 			this.model.outbox.value;
-			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
-			!a && (i || r.length > 0) || queueMicrotask(() => {
-				n(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: t });
+			let t = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || t.some(({ error: e }) => e);
+			!a && (i || t.length > 0) || queueMicrotask(() => {
+				r(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: n });
 			});
 		});
 	}
@@ -3430,26 +3587,26 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		this.fresh.value = this.news().at(-1);
 	}
 	news() {
-		let { customer: e, read: t, consults: n } = this.facts.value, r = Math.max(t, this.seen.value), { value: i } = this.model.events, a = [];
-		for (let t = i.length - 1; t >= 0; --t) {
-			let o = i[t];
-			if (!o || o.seq <= r) break;
-			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			ut(o) !== null && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+		let { customer: e, read: t, consults: r } = this.facts.value, i = Math.max(t, this.seen.value), { value: a } = this.model.events, o = [];
+		for (let t = a.length - 1; t >= 0; --t) {
+			let s = a[t];
+			if (!s || s.seq <= i) break;
+			let c = r.some(({ consult: e }) => e < s.seq) && s.audience === "staff";
+			(s.type === "attachment_pending" || n(s) !== null && !("attachment" in s)) && (s.by === e || c && !this.model.isMine(s.by)) && o.push(s.seq);
 		}
-		return a;
+		return o;
 	}
-}, i2 = 2e3, a2 = class {
+}, hh = 2e3, gh = class {
 	constructor() {
-		N(this, "all", E([])), N(this, "told", new Set());
+		k(this, "all", P([])), k(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? ea.now()
+			heard: t?.heard ?? s.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ea.now() + i2);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - s.now() + hh);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3457,42 +3614,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, i2);
+		}, hh);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, o2 = 6048e5, s2 = 3e4;
-function c2(e, t) {
+}, _h = 6048e5, eg = 3e4;
+function tg(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > o2 && e.remove(t);
+			n[i] ??= r, r - n[i] > _h && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, s2);
+	}, eg);
 }
 // src/desk/state/desk.ts
-var l2 = 10, u2 = 3e3, d2 = 300, e4 = class {
-	constructor(e, t = null) {
-		N(this, "agent", void 0), N(this, "socket", void 0), N(this, "store", void 0), N(this, "conversations", E(new Map())), N(this, "own", E(null)), N(this, "wanted", E(null)), N(this, "board", E(null)), N(this, "trouble", E("")), N(this, "tab", void 0), N(this, "chosen", E(null)), N(this, "current", S(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), N(this, "order", void 0), N(this, "offered", new a2()), N(this, "offers", this.offered.all), N(this, "workbins", new t2()), N(this, "preview", E(null)), N(this, "pulling", E(new Set())), N(this, "since", Date.now()), N(this, "reading", void 0), N(this, "ends", []), N(this, "only", void 0), N(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new nr("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new nr("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new di(e, {
+var ng = 10, rg = 3e3, ig = 300, ag = class {
+	constructor(e, n = null) {
+		k(this, "agent", void 0), k(this, "socket", void 0), k(this, "store", void 0), k(this, "conversations", P(new Map())), k(this, "own", P(null)), k(this, "wanted", P(null)), k(this, "board", P(null)), k(this, "trouble", P("")), k(this, "tab", void 0), k(this, "chosen", P(null)), k(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), k(this, "order", void 0), k(this, "offered", new gh()), k(this, "offers", this.offered.all), k(this, "workbins", new fh()), k(this, "preview", P(null)), k(this, "newMessage", P(null)), k(this, "pulling", P(new Set())), k(this, "since", Date.now()), k(this, "reading", void 0), k(this, "ends", []), k(this, "only", void 0), k(this, "wantsToWrite", !1), this.only = n, this.agent = e.agent, this.store = new ri("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ri("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = n ?? this.tab.get("chosen"), this.socket = new un(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = av(() => iv([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = um(() => lm([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(C(() => this.tab.set("chosen", this.chosen.value)), C(() => this.keepFinished(this.order.value.finished)), C(() => this.read()), C(() => {
-			sl.value && it(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(t(() => this.tab.set("chosen", this.chosen.value)), t(() => this.keepFinished(this.order.value.finished)), t(() => this.read()), t(() => {
+			is.value && it(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), c2(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), tg(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3500,20 +3657,20 @@ var l2 = 10, u2 = 3e3, d2 = 300, e4 = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return ea.now();
+		return s.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > u2;
+		return Date.now() - this.since > rg;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		h(() => {
+		ct(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		h(() => {
+		ct(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3525,19 +3682,22 @@ var l2 = 10, u2 = 3e3, d2 = 300, e4 = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await ta("POST /v1/sessions/{session}/pull", {
+				await sn("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: lr() }
-				}), this.open(e, !0), this.choose(e);
+					body: { id: d() }
+				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = oe(e);
+				this.trouble.value = a(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
 		}
 	}
+	showAssigned(e) {
+		this.open(e, !0), this.choose(e);
+	}
 	near(e, t = !1) {
-		let n = ev.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = am.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3559,22 +3719,22 @@ var l2 = 10, u2 = 3e3, d2 = 300, e4 = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: lr(),
+			id: d(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await ta("POST /v1/agents/me/state", { body: n });
+			await sn("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof ia && (this.trouble.value = r(e.details));
+			e instanceof pt && (this.trouble.value = me(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), h(() => {
+		t.delete(e), ct(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3584,26 +3744,26 @@ var l2 = 10, u2 = 3e3, d2 = 300, e4 = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && sl.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), d2));
+		e && is.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), ig));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new r2(e, this, t);
+		let r = new mh(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
-	watchRefusal({ session: e, model: t }) {
-		let n = C(() => {
-			let i = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
-			(t.events.value.length !== 0 || i) && queueMicrotask(() => {
-				n(), i && (this.trouble.value = r(i.refusal ?? {}), t.withdraw(i), t.events.value.length === 0 && this.close(e));
+	watchRefusal({ session: e, model: n }) {
+		let r = t(() => {
+			let t = n.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
+			(n.events.value.length !== 0 || t) && queueMicrotask(() => {
+				r(), t && (this.trouble.value = me(t.refusal ?? {}), n.withdraw(t), n.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), n2(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), ph(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), u2);
+		setTimeout(() => this.settle(e), rg);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -3622,100 +3782,111 @@ var l2 = 10, u2 = 3e3, d2 = 300, e4 = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, l2));
-		for (let t of e.slice(l2)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, ng));
+		for (let t of e.slice(ng)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function t4({ desk: e }) {
-	let t = w(null), n = w(!1), r = w(null), a = w(!1), o = w(!0), { value: s } = e.current, { value: c } = e.preview, l = W(() => ({
-		showCommands: () => t.value = t.value ? null : r_(e, l),
+function og({ desk: e }) {
+	let t = C(null), n = C(!1), r = C(null), i = C(!1), a = C(!0), { value: o } = e.current, { value: s } = e.preview, c = K(() => ({
+		showCommands: () => t.value = t.value ? null : sf(e, c),
 		showKeys: () => n.value = !0,
-		showPerson: (e) => a.value = e ?? !a.value
-	}), [e]), u = i((t) => {
-		e.choose(t), o.value = !1;
+		showPerson: (e) => i.value = e ?? !i.value
+	}), [e]), l = tr((t) => {
+		e.choose(t), a.value = !1;
 	}, [e]);
-	return O(() => {
+	return H(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : nc(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), s_(r, e, l) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : no(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), df(r, e, c) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), O(() => {
-		a.value = !1, o.value = s === null && c === null;
-	}, [s, c]), D(cr, {
+	}, [e]), H(() => {
+		i.value = !1, a.value = o === null && s === null;
+	}, [o, s]), A(dr, {
 		page: "",
 		socket: e.socket,
-		status: D(oy, { desk: e }),
-		onKeys: l.showKeys,
+		status: A(ah, { desk: e }),
+		onKeys: c.showKeys,
 		class: "desk",
 		children: [
-			D("main", {
-				class: o.value ? "shows-list" : "",
+			A("main", {
+				class: a.value ? "shows-list" : "",
 				children: [
-					D(ey, {
+					A(_m, {
 						desk: e,
-						onCommands: l.showCommands,
-						onOpen: u
+						onCommands: c.showCommands,
+						onOpen: l
 					}),
-					s ? D("div", {
+					o ? A("div", {
 						class: "panel",
-						"data-phase": s.facts.value.phase,
-						"data-session": s.session,
-						children: [D(sg, {
+						"data-phase": o.facts.value.phase,
+						"data-session": o.session,
+						children: [A(gd, {
 							desk: e,
-							one: s,
-							onList: () => o.value = !0,
-							onPerson: () => l.showPerson()
-						}), D(a0, {
-							one: s,
-							isOpen: a.value,
-							onClose: () => a.value = !1
+							one: o,
+							onList: () => a.value = !0,
+							onPerson: () => c.showPerson()
+						}), A(gp, {
+							desk: e,
+							one: o,
+							isOpen: i.value,
+							onClose: () => i.value = !1
 						})]
-					}, s.session) : c ? D(sy, {
+					}, o.session) : s ? A(oh, {
 						desk: e,
-						entry: c
-					}, c.session) : D(cy, { desk: e }),
-					D(i1, { desk: e })
+						entry: s
+					}, s.session) : A(sh, { desk: e }),
+					A(rp, { desk: e })
 				]
 			}),
-			t.value && D(r1, {
+			t.value && A(tp, {
 				all: t.value,
-				customer: s?.facts.value.nick ?? "",
+				customer: o?.facts.value.nick ?? "",
 				onContact: (e) => {
-					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : r.value = e;
+					e.contact_id === o?.facts.value.link?.contact_id ? c.showPerson(!0) : r.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && D(ss, {
+			r.value && A(fa, {
 				summary: r.value,
-				conversation: s && e.isActive(s.session) ? {
-					session: s.session,
-					name: q(s.facts.value.nick)
+				conversation: o && e.isActive(o.session) ? {
+					session: o.session,
+					name: Y(o.facts.value.nick)
 				} : void 0,
-				onOpen: ({ session: e }) => window.open(`${oa("history")}?session=${e}`),
+				actions: A(ta, {
+					recipient: {
+						name: r.value.names[0] ?? "",
+						identifiers: r.value.identifiers
+					},
+					onOpen: (t) => {
+						r.value = null, e.newMessage.value = t;
+					}
+				}),
+				onOpen: ({ session: e }) => window.open(`${mt("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
-			n.value && D(d_, { onClose: () => n.value = !1 })
+			A(np, { desk: e }),
+			n.value && A(hf, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var n4 = document.getElementById("page");
-await si(navigator.languages, ni), n4 && v(D(
+var sg = document.getElementById("page");
+await sr(navigator.languages, r), sg && gt(A(
 	// src/desk/Page.tsx
 	function() {
-		let e = z.value?.agent, { value: t } = s0, n = W(() => z.value ? new e4(z.value, t) : null, [e, t]);
-		return O(() => {
+		let e = L.value?.agent, { value: t } = em, n = K(() => L.value ? new ag(L.value, t) : null, [e, t]);
+		return H(() => {
 			if (!n) return;
 			n.start();
-			let e = t ? void 0 : td(n);
+			let e = t ? void 0 : ic(n);
 			return () => {
 				e?.(), n.stop();
 			};
-		}, [n]), n ? t ? D(c0, {
+		}, [n]), n ? t ? A(tm, {
 			desk: n,
 			session: t
-		}, t) : D(t4, { desk: n }, e) : D(to, {});
+		}, t) : A(og, { desk: n }, e) : A(ut, {});
 	},
 	{}
-), n4);
+), sg);

@@ -1,7 +1,8 @@
-import { $ as e, An as t, Ct as n, Dn as r, Et as i, Gn as a, Gt as o, H as s, Ht as c, K as l, Mn as u, Nn as d, On as f, Qt as p, Rn as m, Rt as h, Sn as ee, T as g, Tn as _, Tt as v, Un as y, Ut as te, Vn as b, Vt as ne, W as re, Wn as x, Wt as S, Yt as ie, _n as ae, a as oe, an as se, b as ce, bn as le, cn as C, dn as ue, dt as w, en as de, et as T, f as et, hn as tt, i as nt, in as rt, jn as it, kn as E, l as at, lt as ot, n as D, on as O, pn as st, qt as k, r as ct, s as lt, sn as A, t as j, tn as M, u as ut, vn as N, wt as dt, xn as P, zn as F, zt as I } from "./shared.js";
-import { c as en, o as tn, s as nn, t as L } from "./contacts.js";
+import { A as e, An as t, Bn as n, Dn as r, Fn as i, Gn as a, In as o, It as s, Jn as c, Kn as l, Ln as u, Lt as d, Mn as f, Nn as p, Pt as m, Sn as h, Tn as ee, Un as te, Wn as g, Xt as _, Yn as v, Zt as y, a as ne, an as b, bn as x, cr as re, d as ie, er as S, fn as C, gt as ae, h as w, hn as oe, i as se, in as T, ir as ce, jt as E, ln as le, mn as D, n as O, nn as k, nt as A, or as j, p as ue, qn as de, r as et, rn as tt, rt as M, s as nt, sn as N, sr as P, t as F, tn as rt, tr as it, vn as at, xn as ot, yn as st, yt as ct } from "./shared.js";
+import { c as lt, o as ut, s as dt, t as I } from "./contacts.js";
+import { _ as L, i as en, t as tn, u as nn } from "./channels.js";
 // src/history/i18n.ts
-var R = f({
+var R = g({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -76,7 +77,7 @@ var R = f({
 	"contacts.title": "Contacts",
 	"contacts.open": "Contact",
 	"sum.tags": "Tags"
-}, { de: () => r(() => import("./history-de.js"), [], import.meta.url) }), z = [
+}, { de: () => te(() => import("./history-de.js"), [], import.meta.url) }), z = [
 	"from",
 	"to",
 	"contact",
@@ -133,173 +134,173 @@ function G({ from: e, to: t }) {
 	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(B.test(t) && t === e);
 }
 // src/history/finder/Chips.tsx
-var K = (e, n) => {
-	let r = U(e, n);
-	if (!r) return n;
-	let i = new Date(`${r}T12:00:00`), a = {
+var K = (e, t) => {
+	let n = U(e, t);
+	if (!n) return t;
+	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
-		...i.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
+		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(t.value, a).format(i);
+	return new Intl.DateTimeFormat(l.value, i).format(r);
 };
 function cn(e, t) {
 	switch (e) {
 		case "from": return R("filter.fromIs", { day: K("from", t) });
 		case "to": return R("filter.toIs", { day: K("to", t) });
-		case "agent": return I(t);
-		case "queue": return S(t);
-		case "service": return k(t);
+		case "agent": return y(t);
+		case "queue": return T(t);
+		case "service": return N(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
 		].includes(t) ? R(`state.${t}`) : t;
-		case "disposition": return o(t);
+		case "disposition": return b(t);
 		default: return t;
 	}
 }
 function ln() {
-	let e = D.value;
-	return h(x, { children: z.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let n = cn(t, e[t] ?? ""), r = R("filter.away", { filter: `${R(`filter.${t}`)} ${E(n)}` });
-		return h("button", {
+	let e = O.value;
+	return _(P, { children: z.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let n = cn(t, e[t] ?? ""), r = R("filter.away", { filter: `${R(`filter.${t}`)} ${a(n)}` });
+		return _("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": r,
 			title: r,
-			onClick: () => j({ [t]: "" }, { step: !0 }),
-			children: [h("span", {
+			onClick: () => F({ [t]: "" }, { step: !0 }),
+			children: [_("span", {
 				dir: "auto",
 				children: n
-			}), h(ot, { size: "small" })]
+			}), _(ae, { size: "small" })]
 		}, t);
 	}) });
 }
 // src/history/finder/Contacts.tsx
 function un({ text: e }) {
-	let { contacts: t } = tn(e), r = u(null), i = () => r.value = null;
-	return h(x, { children: [t.length > 0 && h("ul", {
+	let { contacts: t } = ut(e), n = c(null), r = () => n.value = null;
+	return _(P, { children: [t.length > 0 && _("ul", {
 		class: "contact-hits",
 		"aria-label": R("contacts.title"),
-		children: t.map((e) => h("li", { children: h("button", {
+		children: t.map((e) => _("li", { children: _("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => r.value = e,
+			onClick: () => n.value = e,
 			children: [
-				h(n, {}),
-				h("b", {
+				_(E, {}),
+				_("b", {
 					class: "cut",
 					dir: "auto",
-					children: en(e)
+					children: lt(e)
 				}),
-				h("span", {
+				_("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: nn(e)
+					children: dt(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), r.value && h(L, {
-		summary: r.value,
+	}), n.value && _(I, {
+		summary: n.value,
 		onOpen: ({ session: e }) => {
-			i(), j({ session: e }, { step: !0 });
+			r(), F({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: r
 	})] });
 }
 // src/history/finder/Filters.tsx
 function dn() {
-	return h(l, {
+	return _(w, {
 		label: R("filter.add"),
-		icon: dt,
+		icon: m,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: h(er, { held: D.value }, JSON.stringify(D.value))
+		children: _(er, { held: O.value }, JSON.stringify(O.value))
 	});
 }
-function er({ held: t }) {
-	let n = u(t.agent ? I(t.agent) : ""), r = u(""), i = ne.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function er({ held: e }) {
+	let t = c(e.agent ? y(e.agent) : ""), n = c(""), r = rt.value, i = (r?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), c = R("filter.any"), l = (e) => {
-		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = re(a, i);
-		if (i && a.length && !o) {
-			r.value = R("filter.unknown", { name: E(i) });
+	})), o = [...new Set(r?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), s = R("filter.any"), l = (e) => {
+		let t = new FormData(e), r = (e) => String(t.get(e) ?? "").trim(), o = r("agent"), s = ue(i, o);
+		if (o && i.length && !s) {
+			n.value = R("filter.unknown", { name: a(o) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
-		let s = [
+		let c = [
 			"queue",
 			"service",
 			"state",
 			"disposition"
-		].map((e) => [e, n(e)]);
-		j({
-			...Object.fromEntries(s),
-			from: H("from", n("from")),
-			to: H("to", n("to")),
-			agent: o?.value ?? i,
+		].map((e) => [e, r(e)]);
+		F({
+			...Object.fromEntries(c),
+			from: H("from", r("from")),
+			to: H("to", r("to")),
+			agent: s?.value ?? o,
 			session: ""
 		}, { step: !0 });
 	};
-	return h("form", {
+	return _("form", {
 		"aria-label": R("filter.title"),
 		onSubmit: (e) => {
 			e.preventDefault(), l(e.currentTarget);
 		},
 		children: [
-			h("div", {
+			_("div", {
 				class: "two",
-				children: [h(T, {
+				children: [_(M, {
 					label: R("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: U("from", t.from ?? "")
-				}), h(T, {
+					defaultValue: U("from", e.from ?? "")
+				}), _(M, {
 					label: R("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: U("to", t.to ?? "")
+					defaultValue: U("to", e.to ?? "")
 				})]
 			}),
-			de.value && h(tr, {
-				agents: a,
-				text: n,
-				trouble: r
+			D.value && _(tr, {
+				agents: i,
+				text: t,
+				trouble: n
 			}),
-			h("div", {
+			_("div", {
 				class: "two",
 				children: [
-					h(q, {
+					_(q, {
 						name: "queue",
-						held: t,
-						any: c,
-						all: i?.queues.map(({ queue: e }) => [e, S(e)])
+						held: e,
+						any: s,
+						all: r?.queues.map(({ queue: e }) => [e, T(e)])
 					}),
-					h(q, {
+					_(q, {
 						name: "service",
-						held: t,
-						any: c,
-						all: i?.services.map(({ service: e }) => [e, k(e)])
+						held: e,
+						any: s,
+						all: r?.services.map(({ service: e }) => [e, N(e)])
 					}),
-					h(q, {
+					_(q, {
 						name: "state",
-						held: t,
-						any: c,
+						held: e,
+						any: s,
 						all: rn.map((e) => [e, R(`state.${e}`)])
 					}),
-					h(q, {
+					_(q, {
 						name: "disposition",
-						held: t,
-						any: c,
-						all: s.length ? s.map((e) => [e, o(e)]) : void 0
+						held: e,
+						any: s,
+						all: o.length ? o.map((e) => [e, b(e)]) : void 0
 					})
 				]
 			}),
-			h(e, {
+			_(A, {
 				type: "submit",
 				primary: !0,
 				children: R("filter.go")
@@ -308,7 +309,7 @@ function er({ held: t }) {
 	});
 }
 function tr({ agents: e, text: t, trouble: n }) {
-	return h(s, {
+	return _(ie, {
 		name: "agent",
 		label: R("filter.agent"),
 		choices: e,
@@ -321,7 +322,7 @@ function tr({ agents: e, text: t, trouble: n }) {
 }
 function q({ name: e, held: t, any: n, all: r }) {
 	let i = t[e] ?? "", a = R(`filter.${e}`);
-	if (!r) return h(T, {
+	if (!r) return _(M, {
 		label: a,
 		name: e,
 		defaultValue: i
@@ -333,7 +334,7 @@ function q({ name: e, held: t, any: n, all: r }) {
 	return i && !o.some((e) => e.value === i) && o.push({
 		value: i,
 		label: i
-	}), h(T, {
+	}), _(M, {
 		label: a,
 		name: e,
 		choices: o,
@@ -343,17 +344,17 @@ function q({ name: e, held: t, any: n, all: r }) {
 }
 // src/history/opening.ts
 var nr = 20, rr = 5, ir = 3, ar = 200;
-function or(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => g(e) && t.some(({ party: t }) => t === e.by));
+function or(t) {
+	let n = t.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), r = en(t).events.find((t) => e(t) && n.some(({ party: e }) => e === t.by));
 	return {
-		nick: t[0]?.nick ?? "",
-		text: ((n && g(n)) ?? "").slice(0, ar)
+		nick: n[0]?.nick ?? "",
+		text: ((r && e(r)) ?? "").slice(0, ar)
 	};
 }
 async function sr(e, t) {
 	let n = [];
 	for (let r = 0, i = 0; r < rr && t(); r += 1) {
-		let t = await p("GET /v1/sessions/{session}/events", {
+		let t = await C("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
@@ -372,69 +373,73 @@ var J = [], cr = ({ contact: e, identity: t }, n = "") => e.name || n || e.email
 	"offline"
 ];
 function ur({ head: e }) {
-	let { session: t, service: n, queue: r, agents: i, disposition: a, started: s, messages: c, state: l } = e, d = u(null);
-	y(() => {
+	let { session: t, service: r, queue: a, agents: o, disposition: s, started: l, messages: d, state: f } = e, m = c(null);
+	j(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < ir ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => A(() => sr(e, t))).catch(() => null);
+			let n = (J.length < ir ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => ot(() => sr(e, t))).catch(() => null);
 			return J.push(n), n;
 		}(t, () => e).then((t) => {
-			e && t && (d.value = t);
+			e && t && (m.value = t);
 		}), () => {
 			e = !1;
 		};
-	}, [t, c]);
-	let f = D.value.session === t, p = `?${new URLSearchParams({
-		...D.value,
+	}, [t, d]);
+	let h = O.value.session === t, ee = `?${new URLSearchParams({
+		...O.value,
 		session: t
-	})}`, m = r ? S(r) : k(n), g = a && o(a) || (lr.includes(l) ? R(`state.${l}`) : ""), v = le(s, Date.now()) < 2;
-	return h("li", { children: h("a", {
+	})}`, te = a ? T(a) : N(r), g = s && b(s) || (lr.includes(f) ? R(`state.${f}`) : ""), v = i(l, Date.now()) < 2;
+	return _("li", { children: _("a", {
 		class: "hit",
-		href: p,
-		"aria-current": f ? "true" : void 0,
+		href: ee,
+		"aria-current": h ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), j({ session: t }, { step: !D.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), F({ session: t }, { step: !O.value.session }));
 		},
 		children: [
-			h("b", {
+			_("b", {
 				class: "cut",
 				dir: "auto",
-				children: cr(e, d.value?.nick) || R("finds.customer")
+				children: cr(e, m.value?.nick) || R("finds.customer")
 			}),
-			h("time", {
-				dateTime: s,
-				title: ee(s),
-				children: v ? `${N(s)}, ${_(s)}` : N(s)
+			_("time", {
+				dateTime: l,
+				title: u(l),
+				children: v ? `${p(l)}, ${n(l)}` : p(l)
 			}),
-			h("span", {
+			_("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: d.value?.text
+				children: m.value?.text
 			}),
-			h("span", {
+			_("span", {
 				class: "cut",
-				children: [m, i.map(I).join(", ")].filter(Boolean).join(", ")
+				children: [
+					_(L, { channel: e.channel }),
+					" ",
+					[te, o.map(y).join(", ")].filter(Boolean).join(", ")
+				]
 			}),
-			h("span", {
+			_("span", {
 				class: "end",
 				dir: "auto",
-				children: g || R("finds.messages", { count: c })
+				children: g || R("finds.messages", { count: d })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var dr = 500, ei = 1e6, Y = m(null);
+var dr = 500, ei = 1e6, Y = S(null);
 async function X(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${M.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ue), { headers: n }).catch(() => null);
-		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new O(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new O(r?.status ?? 0);
-		await st(250 * 2 ** t);
+		let n = { Authorization: `Bearer ${oe.peek()?.token ?? ""}` }, i = await fetch(new URL(e, ee), { headers: n }).catch(() => null);
+		if (i?.ok) return i;
+		if (i && i.status < 500 && i.status !== 429) throw new x(i.status, await i.json().catch(() => null));
+		if (t === 8) throw new x(i?.status ?? 0);
+		await r(250 * 2 ** t);
 	}
 }
-var ti = (e) => X(`${e}&bom=true`).catch((t) => t instanceof O && !t.retryable ? X(e) : Promise.reject(t));
+var ti = (e) => X(`${e}&bom=true`).catch((t) => t instanceof x && !t.retryable ? X(e) : Promise.reject(t));
 function Z(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -477,32 +482,32 @@ async function ai(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function oi() {
-	let t = u(!1), n = (e) => {
-		t.value = !1, ii(D.value, e).catch(() => t.value = !0);
+	let e = c(!1), t = (t) => {
+		e.value = !1, ii(O.value, t).catch(() => e.value = !0);
 	};
-	return Y.value ? h("span", {
+	return Y.value ? _("span", {
 		class: "row",
 		role: "status",
-		children: [R("save.goes", { count: Y.value.rows }), h(e, {
+		children: [R("save.goes", { count: Y.value.rows }), _(A, {
 			bare: !0,
 			small: !0,
 			onClick: () => Y.value = null,
 			children: R("save.stop")
 		})]
-	}) : h(x, { children: [t.value && h("span", {
+	}) : _(P, { children: [e.value && _("span", {
 		role: "alert",
 		children: R("save.failed")
-	}), h(l, {
+	}), _(w, {
 		label: R("save.title"),
-		icon: w,
+		icon: ct,
 		worded: !0,
-		children: [h(e, {
+		children: [_(A, {
 			bare: !0,
-			onClick: () => n("csv"),
+			onClick: () => t("csv"),
 			children: R("save.csv")
-		}), h(e, {
+		}), _(A, {
 			bare: !0,
-			onClick: () => n("json"),
+			onClick: () => t("json"),
 			children: R("save.json")
 		})]
 	})] });
@@ -510,62 +515,62 @@ function oi() {
 // src/history/finder/Finder.tsx
 function si({ finds: e }) {
 	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
-	return h("section", {
+	return _("section", {
 		class: "finder",
 		"aria-label": R("finds.title"),
 		children: [
-			h(ci, {}),
-			c() && h(un, { text: D.value.contact ?? "" }),
-			h("div", {
+			_(ci, {}),
+			k() && _(un, { text: O.value.contact ?? "" }),
+			_("div", {
 				class: "chips",
-				children: [h(ln, {}), h(dn, {})]
+				children: [_(ln, {}), _(dn, {})]
 			}),
-			h("div", {
+			_("div", {
 				class: "count-line",
-				children: [h("span", {
+				children: [_("span", {
 					role: "status",
 					children: [r && t.length > 0 && R(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && R(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && h(oi, {})]
+				}), t.length > 0 && _(oi, {})]
 			}),
-			h("div", {
+			_("div", {
 				class: "roll-list",
 				children: [
-					h(li, { finds: e }),
-					h("ul", { children: t.map((e) => h(ur, { head: e }, e.session)) }),
-					n === "more" && h(ui, { finds: e })
+					_(li, { finds: e }),
+					_("ul", { children: t.map((e) => _(ur, { head: e }, e.session)) }),
+					n === "more" && _(ui, { finds: e })
 				]
 			})
 		]
 	});
 }
 function ci() {
-	let t = b(null), n = D.value.contact ?? "";
-	y(() => {
-		t.current && t.current.value !== n && (t.current.value = n);
-	}, [n]);
-	let r = () => j({
-		contact: t.current?.value.trim() ?? "",
+	let e = ce(null), t = O.value.contact ?? "";
+	j(() => {
+		e.current && e.current.value !== t && (e.current.value = t);
+	}, [t]);
+	let n = () => F({
+		contact: e.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return h("form", {
+	return _("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), r();
+			e.preventDefault(), n();
 		},
 		children: [
-			h(i, {}),
-			h("input", {
-				ref: t,
+			_(d, {}),
+			_("input", {
+				ref: e,
 				type: "search",
 				dir: "auto",
 				"aria-label": R("find.label"),
 				placeholder: R("find.hint"),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && n && r();
+					!e.value && t && n();
 				}
 			}),
-			h(e, {
+			_(A, {
 				type: "submit",
 				bare: !0,
 				small: !0,
@@ -574,57 +579,57 @@ function ci() {
 		]
 	});
 }
-function li({ finds: t }) {
-	let n = z.some((e) => D.value[e]), r = n && h(e, {
-		onClick: () => j(Object.fromEntries(z.map((e) => [e, ""])), { step: !0 }),
+function li({ finds: e }) {
+	let t = z.some((e) => O.value[e]), n = t && _(A, {
+		onClick: () => F(Object.fromEntries(z.map((e) => [e, ""])), { step: !0 }),
 		children: R("filter.allAway")
 	});
-	if (G(D.value)) return h(Q, {
+	if (G(O.value)) return _(Q, {
 		title: R("finds.backwards"),
 		how: R("finds.backwardsHow"),
-		more: r
+		more: n
 	});
-	if (t.state.value === "refused") {
-		let { detail: e = "", title: n = "" } = t.refusal.value ?? {}, i = R("finds.refusedHow", { detail: E((e || n).replace(/\.$/, "")) });
-		return h(Q, {
+	if (e.state.value === "refused") {
+		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = R("finds.refusedHow", { detail: a((t || r).replace(/\.$/, "")) });
+		return _(Q, {
 			title: R("finds.refused"),
 			how: i,
-			more: r
+			more: n
 		});
 	}
-	if (t.state.value !== "all" || t.heads.value.length > 0) return null;
-	let i = n ? "none" : "empty";
-	return h(Q, {
-		title: R(`finds.${i}`),
-		how: R(`finds.${i}How`),
-		more: r
+	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
+	let r = t ? "none" : "empty";
+	return _(Q, {
+		title: R(`finds.${r}`),
+		how: R(`finds.${r}How`),
+		more: n
 	});
 }
 function Q({ title: e, how: t, more: n }) {
-	return h("div", {
+	return _("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			h("p", { children: h("b", { children: e }) }),
-			h("p", { children: t }),
+			_("p", { children: _("b", { children: e }) }),
+			_("p", { children: t }),
 			n
 		]
 	});
 }
-function ui({ finds: t }) {
-	let n = b(null);
-	return y(() => {
-		if (!n.current) return;
-		let e = new IntersectionObserver(([e]) => {
-			e?.isIntersecting && t.more();
+function ui({ finds: e }) {
+	let t = ce(null);
+	return j(() => {
+		if (!t.current) return;
+		let n = new IntersectionObserver(([t]) => {
+			t?.isIntersecting && e.more();
 		});
-		return e.observe(n.current), () => e.disconnect();
-	}, []), h("div", {
-		ref: n,
+		return n.observe(t.current), () => n.disconnect();
+	}, []), _("div", {
+		ref: t,
 		class: "more",
-		children: h(e, {
+		children: _(A, {
 			bare: !0,
-			onClick: () => void t.more(),
+			onClick: () => void e.more(),
 			children: R("finds.more")
 		})
 	});
@@ -632,7 +637,7 @@ function ui({ finds: t }) {
 // src/history/finds.ts
 var di = 50, ea = class {
 	constructor() {
-		C(this, "heads", m([])), C(this, "state", m("asks")), C(this, "refusal", m(null)), C(this, "isSlow", m(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
+		h(this, "heads", S([])), h(this, "state", S("asks")), h(this, "refusal", S(null)), h(this, "isSlow", S(!1)), h(this, "asked", ""), h(this, "cursor", null), h(this, "turn", 0);
 	}
 	async search(e) {
 		let t = W(e).toString();
@@ -647,43 +652,48 @@ var di = 50, ea = class {
 		this.state.value = "asks";
 		let n = Object.fromEntries(new URLSearchParams(this.asked));
 		try {
-			let r = await A(() => p("GET /v1/records", { query: {
+			let r = await ot(() => C("GET /v1/records", { query: {
 				...n,
 				limit: di,
 				cursor: t ?? void 0
 			} }), () => {
 				if (e === this.turn) this.isSlow.value = !0;
-				else throw new O(499);
+				else throw new x(499);
 			});
 			if (e !== this.turn) return;
 			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
 			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof O) || e !== this.turn) return;
-			t.status === 401 && rt(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
+			if (!(t instanceof x) || e !== this.turn) return;
+			t.status === 401 && at(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
 };
 // src/history/sheet/ContactButton.tsx
-function ta({ id: t, name: r }) {
-	let i = u(!1), a = () => i.value = !1;
-	return h(x, { children: [h(e, {
+function ta({ head: e, name: t }) {
+	let n = c(!1), r = () => n.value = !1;
+	return _(P, { children: [_(A, {
 		bare: !0,
-		icon: n,
-		onClick: () => i.value = !0,
+		icon: E,
+		onClick: () => n.value = !0,
 		children: R("contacts.open")
-	}), i.value && h(L, {
+	}), n.value && _(I, {
 		summary: {
-			contact_id: t,
-			names: [r],
+			contact_id: e.contact_id,
+			names: [t],
 			identifiers: []
 		},
+		actions: _(nn, {
+			session: e.session,
+			name: t,
+			isOnChannel: !!e.channel
+		}),
 		onOpen: ({ session: e }) => {
-			a(), j({ session: e }, { step: !0 });
+			r(), F({ session: e }, { step: !0 });
 		},
-		onClose: a
+		onClose: r
 	})] });
 }
 // src/history/sheet/sum.ts
@@ -711,169 +721,165 @@ function ra(e) {
 	return n && (t.waited = na(n, r || o)), r && (t.talked = na(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function ia({ session: t }) {
-	let n = u(null), r = u(null), i = u(0);
-	y(() => {
-		let e = t !== "";
-		return r.value = null, n.peek()?.head.session !== t && (n.value = null), e && Promise.all([p("GET /v1/records/{session}", { path: { session: t } }), ct(t)]).then(([t, r]) => {
-			e && (n.value = {
-				head: t,
-				model: r,
+function ia({ session: e }) {
+	let t = c(null), n = c(null), r = c(0);
+	j(() => {
+		let r = e !== "";
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([C("GET /v1/records/{session}", { path: { session: e } }), et(e)]).then(([e, n]) => {
+			r && (t.value = {
+				head: e,
+				model: n,
 				at: Date.now()
 			});
-		}, (t) => {
-			let n = !(t instanceof O) || t.retryable;
-			e && (r.value = n ? "silent" : "gone");
+		}, (e) => {
+			let t = !(e instanceof x) || e.retryable;
+			r && (n.value = t ? "silent" : "gone");
 		}), () => {
-			e = !1;
+			r = !1;
 		};
-	}, [t, i.value]);
-	let a = () => i.value += 1, { value: o } = n;
-	return h("section", {
+	}, [e, r.value]);
+	let i = () => r.value += 1, { value: a } = t;
+	return _("section", {
 		class: "sheet",
 		"aria-label": R("sheet.title"),
-		children: o ? h(aa, {
-			read: o,
-			onAgain: a
-		}, o.at) : h("div", {
+		children: a ? _(aa, {
+			read: a,
+			onAgain: i
+		}, a.at) : _("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				t && h(e, {
+				e && _(A, {
 					bare: !0,
 					class: "back",
-					onClick: () => j({ session: "" }),
+					onClick: () => F({ session: "" }),
 					children: R("sheet.back")
 				}),
-				h("p", { children: R(r.value ? `sheet.${r.value}` : t ? "sheet.loads" : "sheet.choose") }),
-				r.value === "silent" && h(e, {
-					onClick: a,
+				_("p", { children: R(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && _(A, {
+					onClick: i,
 					children: R("sheet.again")
 				})
 			]
 		})
 	});
 }
-function aa({ read: { head: t, model: n, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: u, state: d } = t, f = ra(n.events.value), p = cr(t, f.nick) || R("finds.customer"), m = s ? S(s) : k(u);
-	return h(x, { children: [
-		h("header", { children: [
-			h(e, {
+function aa({ read: { head: e, model: t, at: r }, onAgain: i }) {
+	let { session: a, started: o, queue: c, service: l, state: u } = e, d = ra(t.events.value), m = cr(e, d.nick) || R("finds.customer"), h = c ? T(c) : N(l);
+	return _(P, { children: [
+		_("header", { children: [
+			_(A, {
 				bare: !0,
 				small: !0,
 				class: "back",
 				iconLabel: R("sheet.back"),
-				onClick: () => j({ session: "" }),
-				children: h(v, { class: "back-arrow" })
+				onClick: () => F({ session: "" }),
+				children: _(s, { class: "back-arrow" })
 			}),
-			h("h2", {
+			_("h2", {
 				class: "cut",
 				dir: "auto",
-				children: p
+				children: m
 			}),
-			h("span", {
+			_(L, { channel: e.channel }),
+			_("span", {
 				class: "soft cut grow",
 				children: [
-					m,
-					N(o),
-					_(o)
+					h,
+					p(o),
+					n(o)
 				].join(", ")
 			}),
-			c() && de.value && h(ta, {
-				id: t.contact_id,
-				name: p
+			k() && D.value && _(ta, {
+				head: e,
+				name: m
 			}),
-			h(l, {
+			_(w, {
 				label: R("save.title"),
-				icon: w,
+				icon: ct,
 				worded: !0,
-				children: ["json", "xml"].map((t) => h(e, {
+				children: ["json", "xml"].map((e) => _(A, {
 					bare: !0,
-					onClick: () => void ai(a, t).catch(i),
-					children: R("save.one", { kind: t.toUpperCase() })
-				}, t))
+					onClick: () => void ai(a, e).catch(i),
+					children: R("save.one", { kind: e.toUpperCase() })
+				}, e))
 			})
 		] }),
-		h(oa, {
-			head: t,
-			all: f
+		_(oa, {
+			head: e,
+			all: d
 		}),
-		d !== "closed" && h("p", {
+		u !== "closed" && _("p", {
 			class: "notice",
-			children: [h("span", {
+			children: [_("span", {
 				class: "grow",
-				children: R("sheet.open", { time: ae(r) })
-			}), h(e, {
+				children: R("sheet.open", { time: f(r) })
+			}), _(A, {
 				small: !0,
 				onClick: i,
 				children: R("sheet.reread")
 			})]
 		}),
-		h(ce, {
-			model: n,
-			describe: oe,
-			author: nt,
-			whisper: (e, t) => lt(e.event, t)
-		})
+		_(tn, { model: t })
 	] });
 }
 function oa({ head: e, all: t }) {
-	let n = (e) => e.map((e) => E(I(e))).join(", "), r = t.coaches.length ? R("sum.coached", {
+	let n = (e) => e.map((e) => a(y(e))).join(", "), r = t.coaches.length ? R("sum.coached", {
 		agents: n(t.agents),
 		coaches: n(t.coaches)
-	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
-		["sum.waited", t.waited === null ? "" : P(t.waited)],
-		["sum.talked", t.talked === null ? "" : P(t.talked)],
-		["sum.result", o(e.disposition ?? t.result)],
+	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), s = [
+		["sum.waited", t.waited === null ? "" : o(t.waited)],
+		["sum.talked", t.talked === null ? "" : o(t.talked)],
+		["sum.result", b(e.disposition ?? t.result)],
 		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(ie).join(", ")],
-		["sum.person", i.map(([, e]) => E(e)).join(", ")]
+		["sum.tags", (e.tags ?? []).map(le).join(", ")],
+		["sum.person", i.map(([, e]) => a(e)).join(", ")]
 	];
-	return a.every(([, e]) => !e) ? null : h("dl", {
+	return s.every(([, e]) => !e) ? null : _("dl", {
 		class: "figures",
-		children: a.filter(([, e]) => e).map(([e, t]) => h("div", { children: [h("dt", { children: R(e) }), h("dd", {
+		children: s.filter(([, e]) => e).map(([e, t]) => _("div", { children: [_("dt", { children: R(e) }), _("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
 function sa({ who: e }) {
-	let n = F(() => new at(e, {
-		store: new se("sessionStorage", "holdfast.history."),
+	let t = it(() => new se(e, {
+		store: new st("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void te()
-	}), []), r = F(() => new ea(), []);
-	y(() => (n.start(), () => n.stop()), []), d(() => {
-		G(D.value) || r.search(D.value);
+		onConnect: () => void tt()
+	}), []), n = it(() => new ea(), []);
+	j(() => (t.start(), () => t.stop()), []), v(() => {
+		G(O.value) || n.search(O.value);
 	});
-	let i = D.value.session ?? "";
-	return h(et, {
+	let r = O.value.session ?? "";
+	return _(nt, {
 		page: "history",
-		socket: n,
-		status: h("span", { children: R("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(t.value, { timeZoneName: "short" }), n = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: r } = e.resolvedOptions();
-			return r === n ? n : `${r} (${n})`;
+		socket: t,
+		status: _("span", { children: R("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(l.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: h("main", {
-			class: `past ${i ? "reads" : ""}`,
+		children: _("main", {
+			class: `past ${r ? "reads" : ""}`,
 			children: [
-				h("h1", {
+				_("h1", {
 					class: "unseen",
 					children: R("title")
 				}),
-				h(si, { finds: r }),
-				h(ia, { session: i })
+				_(si, { finds: n }),
+				_(ia, { session: r })
 			]
 		})
 	});
 }
 // src/history/main.tsx
 var $ = document.getElementById("page");
-await it(navigator.languages, tt), $ && a(h(
+await de(navigator.languages, t), $ && re(_(
 	// src/history/History.tsx
 	function() {
-		let e = M.value;
-		return e ? h(sa, { who: e }, e.agent) : h(ut, {});
+		let e = oe.value;
+		return e ? _(sa, { who: e }, e.agent) : _(ne, {});
 	},
 	{}
 ), $);

@@ -1,6 +1,6 @@
-import { $ as e, $t as t, B as n, Cn as r, Dn as i, G as a, Gn as o, Mn as s, On as c, Qt as l, Rn as u, Rt as d, Un as f, Ut as p, Vt as m, Wn as h, an as g, cn as _, et as v, f as y, hn as b, jn as x, l as S, lt as C, mn as w, on as T, pn as E, st as D, tn as O, u as k, un as ee, wt as A, yt as j, zn as M } from "./shared.js";
+import { An as e, Dn as t, Dt as n, Jn as r, Pt as i, Rn as a, Sn as o, U as s, Un as c, Wn as l, Xt as u, a as d, bn as f, cr as p, er as m, fn as h, gt as g, hn as _, i as v, kn as y, m as b, mt as x, nt as S, or as C, pn as w, qn as ee, rn as T, rt as E, s as D, sr as O, tn as k, tr as A, wn as j, yn as M } from "./shared.js";
 // src/responses/i18n.ts
-var N = c({
+var N = l({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = c({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => i(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => c(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -51,28 +51,28 @@ function F({ wording: e, onChange: t }) {
 		...e.text,
 		[n]: r
 	} });
-	return d(h, { children: [
-		Object.entries(e.text).map(([e, t]) => d(v, {
+	return u(O, { children: [
+		Object.entries(e.text).map(([e, t]) => u(E, {
 			lines: 4,
-			label: e ? N("text.in", { language: r(e) }) : N("text"),
+			label: e ? N("text.in", { language: a(e) }) : N("text"),
 			value: t,
 			onInput: ({ currentTarget: t }) => n(e, t.value)
 		}, e)),
-		d("div", {
+		u("div", {
 			class: "row wraps",
-			children: [d("select", {
+			children: [u("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [d("option", {
+				children: [u("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => d("option", {
+				}), P.filter((t) => !(t in e.text)).map((e) => u("option", {
 					value: e,
-					children: r(e)
+					children: a(e)
 				}, e))]
-			}), d("p", {
+			}), u("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,44 +80,44 @@ function F({ wording: e, onChange: t }) {
 				})
 			})]
 		}),
-		d("div", {
+		u("div", {
 			class: "pair",
-			children: [d(v, {
+			children: [u(E, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), d(v, {
+			}), u(E, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		d(I, {
+		u(I, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function I({ wording: { units: e = [] }, onChange: n }) {
-	let r = new Map(m.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
-	return d("fieldset", { children: [d("legend", { children: [
-		d("b", { children: N("units") }),
+function I({ wording: { units: e = [] }, onChange: t }) {
+	let n = new Map(k.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return u("fieldset", { children: [u("legend", { children: [
+		u("b", { children: N("units") }),
 		" ",
-		t.value && d("span", {
+		w.value && u("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), d("div", {
+	] }), u("div", {
 		class: "row wraps",
-		children: [...new Set([...r.keys(), ...e])].map((t) => d("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => u("label", {
 			class: "row",
-			children: [d("input", {
+			children: [u("input", {
 				type: "checkbox",
 				checked: e.includes(t),
-				onChange: () => i(t)
-			}), r.get(t) || t]
+				onChange: () => r(t)
+			}), n.get(t) || t]
 		}, t))
 	})] });
 }
@@ -154,7 +154,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
 	constructor(e) {
-		R(this, K), _(this, "entries", u(null)), _(this, "drafts", u(new Map())), z(this, G, void 0), V(G, this, new g("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+		R(this, K), o(this, "entries", m(null)), o(this, "drafts", m(new Map())), z(this, G, void 0), V(G, this, new M("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,17 +164,17 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await l("GET /v1/responses/entries", {});
+		let e = await h("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
-	async change(e, t, n) {
-		for (let r = 0;; r += 1) try {
+	async change(e, n, r) {
+		for (let i = 0;; i += 1) try {
 			await this.load();
-			let r = W(this.entry(e)?.wording ?? null);
-			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
+			let t = W(this.entry(e)?.wording ?? null);
+			return t === W(r) || t === W(n) && (await B(K, this, J).call(this, e, r), !0);
 		} catch (e) {
-			if (!(e instanceof T && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
-			await E(ee(r));
+			if (!(e instanceof f && (e.retryable || e.code === "version_conflict")) || i + 1 >= U) throw e;
+			await t(j(i));
 		}
 	}
 };
@@ -185,10 +185,10 @@ async function J(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? l("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? h("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : l("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : h("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -203,8 +203,8 @@ async function J(e, t) {
 }
 // src/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof T)) throw e;
-	return e.code === "malformed_field" ? w(e.message) : n(e.details);
+	if (!(e instanceof f)) throw e;
+	return e.code === "malformed_field" ? y(e.message) : s(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,72 +214,72 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: m.value?.units.map(({ unit: e }) => e) ?? [],
+	units: k.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function Q({ library: e, name: n, open: r, saved: i }, a, o) {
-	if (o && Object.keys(o.text).length === 0) return N("text.needed");
-	if (o && !o.units?.length && !t.value) return N("units.needed");
-	let s = n === "" ? a.name.trim() : n;
-	if (await e.change(s, a.from, o)) return e.keep(n, null), i.value = s, r.value === n && (r.value = o && s), "";
-	if (n === "") return N("name.taken", { name: s });
-	let c = e.entry(n)?.wording ?? null;
-	return e.keep(n, {
-		...a,
-		from: c
-	}), c ? N("changed", { text: Object.values(c.text).join(" · ") }) : N("deleted");
+async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return N("text.needed");
+	if (a && !a.units?.length && !w.value) return N("units.needed");
+	let o = t === "" ? i.name.trim() : t;
+	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
+	if (t === "") return N("name.taken", { name: o });
+	let s = e.entry(t)?.wording ?? null;
+	return e.keep(t, {
+		...i,
+		from: s
+	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
-function te(t) {
-	let { library: n, name: r, open: i, saved: a } = t, [o, c] = [n.entry(r), n.drafts.value.get(r)], l = c ?? {
-		name: r,
-		wording: o?.wording ?? Z(),
-		from: o?.wording ?? null
-	}, [u, f, p] = [
-		s(""),
-		s(!1),
-		s(!1)
+function te(e) {
+	let { library: t, name: i, open: a, saved: o } = e, [s, c] = [t.entry(i), t.drafts.value.get(i)], l = c ?? {
+		name: i,
+		wording: s?.wording ?? Z(),
+		from: s?.wording ?? null
+	}, [d, f, p] = [
+		r(""),
+		r(!1),
+		r(!1)
 	], m = (e) => {
-		u.value = "", a.value = null, n.keep(r, e);
-	}, h = async (e) => {
-		f.value ||= (f.value = !0, u.value = await Q(t, l, e).catch(Y), !1);
-	}, g = () => {
+		d.value = "", o.value = null, t.keep(i, e);
+	}, h = async (t) => {
+		f.value ||= (f.value = !0, d.value = await Q(e, l, t).catch(Y), !1);
+	}, _ = () => {
 		p.value && h(null), p.value = !p.value;
-	}, _ = o?.editable === !1;
-	return d("form", {
+	}, v = s?.editable === !1;
+	return u("form", {
 		"aria-busy": f,
 		onSubmit: (e) => {
 			e.preventDefault(), h(X(l.wording));
 		},
 		children: [
-			d("div", {
+			u("div", {
 				class: "row",
 				children: [
-					d("h2", {
+					u("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: r || N("new")
+						children: i || N("new")
 					}),
-					o?.has_content && d("span", {
+					s?.has_content && u("span", {
 						class: "chip",
-						children: [d(j, {}), N("content")]
+						children: [u(n, {}), N("content")]
 					}),
-					o?.file && d("span", {
+					s?.file && u("span", {
 						class: "chip",
-						children: [d(D, {}), o.file]
+						children: [u(x, {}), s.file]
 					}),
-					d(e, {
+					u(S, {
 						bare: !0,
-						icon: C,
+						icon: g,
 						iconLabel: N("back"),
 						onClick: () => {
-							i.value = null;
+							a.value = null;
 						}
 					})
 				]
 			}),
-			d("fieldset", {
-				disabled: _ || f.value,
-				children: [r === "" && d(v, {
+			u("fieldset", {
+				disabled: v || f.value,
+				children: [i === "" && u(E, {
 					label: N("name"),
 					required: !0,
 					value: l.name,
@@ -287,7 +287,7 @@ function te(t) {
 						...l,
 						name: e.value
 					})
-				}), d(F, {
+				}), u(F, {
 					wording: l.wording,
 					onChange: (e) => m({
 						...l,
@@ -298,35 +298,35 @@ function te(t) {
 					})
 				})]
 			}),
-			u.value && d("p", {
+			d.value && u("p", {
 				class: "refusal",
 				role: "alert",
-				children: u
+				children: d
 			}),
-			_ ? d("p", {
+			v ? u("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : d("div", {
+			}) : u("div", {
 				class: "row wraps",
 				children: [
-					d(e, {
+					u(S, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					c && d(e, {
+					c && u(S, {
 						bare: !0,
 						onClick: () => m(null),
 						children: N("discard")
 					}),
-					d("span", {
+					u("span", {
 						class: "grow soft",
 						role: "status",
-						children: a.value === r && N("saved")
+						children: o.value === i && N("saved")
 					}),
-					o && d(e, {
+					s && u(S, {
 						bare: !p.value,
-						onClick: g,
+						onClick: _,
 						children: N(p.value ? "delete.sure" : "delete")
 					})
 				]
@@ -335,120 +335,120 @@ function te(t) {
 	});
 }
 function ne({ who: e }) {
-	let t = M(() => new q(e.agent), []), n = s([...t.drafts.peek().keys()].at(-1) ?? null), r = s(null), i = s(""), a = async () => {
-		await p(), i.value = await t.load().then(() => "", Y);
-	}, o = M(() => new S(e, {
-		store: new g("sessionStorage", "holdfast.responses."),
+	let t = A(() => new q(e.agent), []), n = r([...t.drafts.peek().keys()].at(-1) ?? null), i = r(null), a = r(""), o = async () => {
+		await T(), a.value = await t.load().then(() => "", Y);
+	}, s = A(() => new v(e, {
+		store: new M("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void a()
+		onConnect: () => void o()
 	}), []);
-	f(() => (o.start(), () => o.stop()), []);
+	C(() => (s.start(), () => s.stop()), []);
 	let c = t.entries.value;
-	return d(y, {
+	return u(D, {
 		page: "responses",
-		socket: o,
-		status: c && d("span", { children: N("version", { version: c.version }) }),
-		children: d("main", {
+		socket: s,
+		status: c && u("span", { children: N("version", { version: c.version }) }),
+		children: u("main", {
 			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				d("h1", {
+				u("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				c ? d(ae, {
+				c ? u(ae, {
 					library: t,
 					open: n
-				}) : d("p", {
+				}) : u("p", {
 					class: "empty",
 					role: "alert",
-					children: i
+					children: a
 				}),
-				d("div", {
+				u("div", {
 					class: "leaf",
-					children: c && (n.value === null ? d("p", {
+					children: c && (n.value === null ? u("p", {
 						class: "empty",
 						children: N("choose")
-					}) : d(te, {
+					}) : u(te, {
 						library: t,
 						name: n.value,
 						open: n,
-						saved: r
+						saved: i
 					}, n.value))
 				})
 			]
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => a([
+var re = ({ name: e, wording: t }) => b([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function ae({ library: t, open: n }) {
-	let r = s(""), i = a(r.value), o = (t.entries.value?.responses ?? []).filter((e) => re(e).includes(i)).sort(ie);
-	return d("div", {
+function ae({ library: e, open: t }) {
+	let n = r(""), a = b(n.value), o = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(a)).sort(ie);
+	return u("div", {
 		class: "entries",
 		children: [
-			d("div", {
+			u("div", {
 				class: "row",
-				children: [d("input", {
+				children: [u("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
 					placeholder: N("find"),
 					onInput: ({ currentTarget: e }) => {
-						r.value = e.value;
+						n.value = e.value;
 					}
-				}), d(e, {
-					icon: A,
+				}), u(S, {
+					icon: i,
 					onClick: () => {
-						n.value = "";
+						t.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			o.length === 0 && d("p", {
+			o.length === 0 && u("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			d("ul", { children: o.map(({ name: e, wording: r }) => d("li", { children: d("button", {
+			u("ul", { children: o.map(({ name: n, wording: r }) => u("li", { children: u("button", {
 				type: "button",
-				"aria-current": n.value === e || void 0,
+				"aria-current": t.value === n || void 0,
 				onClick: () => {
-					n.value = e;
+					t.value = n;
 				},
-				children: [d("span", {
+				children: [u("span", {
 					class: "row",
 					children: [
-						d("b", {
+						u("b", {
 							class: "cut",
 							dir: "auto",
-							children: e
+							children: n
 						}),
-						r.shortcut && d("kbd", { children: ["/", r.shortcut] }),
-						d("span", { class: "grow" }),
-						d("span", {
+						r.shortcut && u("kbd", { children: ["/", r.shortcut] }),
+						u("span", { class: "grow" }),
+						u("span", {
 							class: "soft small-text cut",
-							children: t.drafts.value.has(e) ? N("unsaved") : r.category
+							children: e.drafts.value.has(n) ? N("unsaved") : r.category
 						})
 					]
-				}), d("span", {
+				}), u("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
 				})]
-			}) }, e)) })
+			}) }, n)) })
 		]
 	});
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await x(navigator.languages, b), $ && o(d(
+await ee(navigator.languages, e), $ && p(u(
 	// src/responses/Responses.tsx
 	function() {
-		let e = O.value;
-		return e ? d(ne, { who: e }, e.agent) : d(k, {});
+		let e = _.value;
+		return e ? u(ne, { who: e }, e.agent) : u(d, {});
 	},
 	{}
 ), $);

@@ -1,31 +1,31 @@
-import { Gn as e, Mn as t, Qt as n, Rt as r, Un as i, Ut as a, Vt as o, Wn as s, Wt as c, _ as l, an as u, d, fn as f, g as p, hn as m, jn as h, l as g, n as _, tn as v, u as y, xn as b, zn as x } from "./shared.js";
+import { An as e, En as t, In as n, Jn as r, X as i, Xt as a, Y as o, a as s, cr as c, fn as l, hn as u, i as d, in as f, n as p, o as m, or as h, qn as g, rn as _, sr as v, tn as y, tr as b, yn as x } from "./shared.js";
 import { c as S, m as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
 function j({ who: e }) {
-	let s = t(null), c = x(() => {
-		let t = new g(e, {
-			store: new u("sessionStorage", "holdfast.wall."),
+	let n = r(null), s = b(() => {
+		let r = new d(e, {
+			store: new x("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (s.value = e.board);
+				e.board && (n.value = e.board);
 			},
 			onConnect: () => {
-				a(), t.send({
+				_(), r.send({
 					op: "follow",
-					id: f(),
+					id: t(),
 					what: "board"
 				});
 			}
 		});
-		return t;
+		return r;
 	}, []);
-	i(() => {
-		c.start();
+	h(() => {
+		s.start();
 		let e = [
-			l(() => c.lastReceivedAt),
+			i(() => s.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await n("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await l("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -37,83 +37,83 @@ function j({ who: e }) {
 			}()
 		];
 		return () => {
-			c.stop();
+			s.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let m = _.value.unit ?? "", h = o.value?.units.find((e) => e.unit === m)?.title || m;
-	return r("main", {
-		class: `wall ${p.value ? "" : "lost"}`,
+	let c = p.value.unit ?? "", u = y.value?.units.find((e) => e.unit === c)?.title || c;
+	return a("main", {
+		class: `wall ${o.value ? "" : "lost"}`,
 		children: [
-			r("h1", {
+			a("h1", {
 				class: "unseen",
 				children: C("wall.title")
 			}),
-			s.value ? r(M, { board: E(s.value, m) }) : r("p", {
+			n.value ? a(M, { board: E(n.value, c) }) : a("p", {
 				role: "status",
 				children: C("board.waits")
 			}),
-			r("footer", { children: [
-				r(d, {}),
-				r("span", { class: "grow" }),
-				r("span", { children: h || C("wall.everything") })
+			a("footer", { children: [
+				a(m, {}),
+				a("span", { class: "grow" }),
+				a("span", { children: u || C("wall.everything") })
 			] })
 		]
 	});
 }
 function M({ board: e }) {
-	return r(s, { children: [r(w, {
+	return a(v, { children: [a(w, {
 		board: e,
 		trend: {}
-	}), r("section", {
+	}), a("section", {
 		class: "card",
-		children: r("table", { children: [r("thead", { children: r("tr", { children: [
-			r("th", {
+		children: a("table", { children: [a("thead", { children: a("tr", { children: [
+			a("th", {
 				scope: "col",
 				children: C("queues.name")
 			}),
-			r("th", {
+			a("th", {
 				scope: "col",
 				class: "n",
 				children: C("queues.line")
 			}),
-			r("th", {
+			a("th", {
 				scope: "col",
 				class: "n",
 				children: C("queues.longest")
 			}),
-			r("th", {
+			a("th", {
 				scope: "col",
 				class: "n",
 				children: C("queues.room")
 			})
-		] }) }), r("tbody", { children: T(e.queues).slice(0, A).map((e) => r(N, { row: e }, e.queue)) })] })
+		] }) }), a("tbody", { children: T(e.queues).slice(0, A).map((e) => a(N, { row: e }, e.queue)) })] })
 	})] });
 }
-function N({ row: { queue: e, waiting: t, longest_since: n, ready: i } }) {
-	let a = S(n);
-	return r("tr", {
-		class: a.heat,
+function N({ row: { queue: e, waiting: t, longest_since: r, ready: i } }) {
+	let o = S(r);
+	return a("tr", {
+		class: o.heat,
 		children: [
-			r("th", {
+			a("th", {
 				scope: "row",
-				children: [r("span", {
-					class: `tide ${a.heat}`,
-					style: { "--t": a.part }
-				}), r("span", {
+				children: [a("span", {
+					class: `tide ${o.heat}`,
+					style: { "--t": o.part }
+				}), a("span", {
 					dir: "auto",
-					children: c(e)
+					children: f(e)
 				})]
 			}),
-			r("td", {
+			a("td", {
 				class: "n",
 				children: t
 			}),
-			r("td", {
+			a("td", {
 				class: "n time",
-				children: n ? b(a.seconds) : "–"
+				children: r ? n(o.seconds) : "–"
 			}),
-			r("td", {
+			a("td", {
 				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
 				children: i
 			})
@@ -122,7 +122,7 @@ function N({ row: { queue: e, waiting: t, longest_since: n, ready: i } }) {
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await h(navigator.languages, m), P && e(r(function() {
-	let e = v.value;
-	return e ? r(j, { who: e }, e.agent) : r(y, {});
+await g(navigator.languages, e), P && c(a(function() {
+	let e = u.value;
+	return e ? a(j, { who: e }, e.agent) : a(s, {});
 }, {}), P);

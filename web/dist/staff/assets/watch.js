@@ -1,67 +1,68 @@
-import { $ as e, B as t, Dt as n, En as r, Et as i, Ft as a, Gn as o, H as s, Ht as c, In as l, Jt as u, K as d, L as f, Ln as p, Mn as m, N as h, Nn as g, P as _, Qt as ee, Rn as v, Rt as y, S as te, Un as ne, Ut as b, Vn as x, Vt as S, W as re, Wn as C, Wt as w, Y as ie, Z as T, _n as ae, _t as oe, a as se, an as ce, b as le, cn as E, en as ue, et as de, f as et, fn as D, hn as tt, ht as nt, i as rt, jn as it, kn as O, l as at, lt as k, m as A, mt as ot, n as j, nn as M, o as st, on as ct, p as lt, qt as N, s as ut, t as P, tn as dt, u as en, v as F, x as tn, xn as I, xt as L, y as nn, z as rn, zn as an, zt as R } from "./shared.js";
-import { a as on, c as z, d as sn, f as B, i as cn, l as ln, m as V, n as un, o as H, p as dn, r as er, s as tr, t as nr, u as rr } from "./board.js";
+import { $n as e, An as t, B as n, Ct as r, D as i, En as a, G as o, Gn as s, H as c, Hn as l, I as u, In as d, Jn as f, L as p, Lt as m, Mn as h, Q as ee, Qn as g, Rt as te, Sn as _, St as ne, T as re, Tt as ie, U as v, Xt as y, Yn as b, Z as x, Zt as S, a as ae, bn as oe, c as se, cn as C, cr as ce, d as le, er as w, fn as ue, gn as T, gt as E, h as de, hn as et, i as tt, in as D, ir as O, kt as k, l as A, mn as nt, n as j, nn as M, nt as N, or as rt, p as it, q as P, qn as at, qt as ot, rn as F, rt as st, s as ct, sn as I, sr as L, t as R, tn as z, tr as lt, yn as ut } from "./shared.js";
+import { a as dt, c as B, d as en, f as V, i as tn, l as nn, m as H, n as rn, o as U, p as an, r as on, s as sn, t as cn, u as ln } from "./board.js";
+import { _ as W, n as un, t as dn } from "./channels.js";
 // src/watch/board/Routing.tsx
-var ir = 3e3;
-function ar({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: i } = rn(() => ee("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(F.value / ir)), { value: a } = r, o = i.value ? f(i.value) : "";
-	return y(ie, {
-		title: V("routing.title", { name: O(t) }),
-		error: o,
-		onClose: n,
+var er = 3e3;
+function tr({ session: e, name: t, onClose: r }) {
+	let { data: i, problem: a } = c(() => ue("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(x.value / er)), { value: l } = i, u = a.value ? n(a.value) : "";
+	return y(o, {
+		title: H("routing.title", { name: s(t) }),
+		error: u,
+		onClose: r,
 		children: [
-			!a && !o && y("p", {
+			!l && !u && y("p", {
 				class: "soft",
-				children: V("board.waits")
+				children: H("board.waits")
 			}),
-			a?.waiting && y(or, { wait: a.waiting }),
-			a && a.decisions.length > 0 && y("section", {
+			l?.waiting && y(nr, { wait: l.waiting }),
+			l && l.decisions.length > 0 && y("section", {
 				class: "routing",
-				children: [y("h3", { children: V("routing.whyAgent") }), a.decisions.toReversed().map((e) => y(sr, { decision: e }, e.seq))]
+				children: [y("h3", { children: H("routing.whyAgent") }), l.decisions.toReversed().map((e) => y(rr, { decision: e }, e.seq))]
 			}),
-			a && !a.waiting && a.decisions.length === 0 && y("p", { children: V("routing.none") })
+			l && !l.waiting && l.decisions.length === 0 && y("p", { children: H("routing.none") })
 		]
 	});
 }
-var U = ({ queue: e, skills: t }) => {
-	let n = u(t);
-	return O(n ? `${w(e)} (${n})` : w(e));
+var G = ({ queue: e, skills: t }) => {
+	let n = C(t);
+	return s(n ? `${D(e)} (${n})` : D(e));
 };
-function or({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+function nr({ wait: e }) {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
 	return y("section", {
 		class: "routing",
 		children: [
-			y("h3", { children: V("routing.whyWaiting") }),
+			y("h3", { children: H("routing.whyWaiting") }),
 			y("p", { children: [
-				V("routing.position", {
+				H("routing.position", {
 					position: t,
-					queue: O(w(n))
+					queue: s(D(n))
 				}),
 				" ",
-				r !== null && V("routing.estimate", { time: I(r) })
+				r !== null && H("routing.estimate", { time: d(r) })
 			] }),
-			i?.agent && y("p", { children: V("routing.prefers", {
-				name: O(R(i.agent)),
-				time: I(i.remaining_s)
+			i?.agent && y("p", { children: H("routing.prefers", {
+				name: s(S(i.agent)),
+				time: d(i.remaining_s)
 			}) }),
 			y("p", { children: [
-				V("routing.targets", { targets: s.map(U).join(", ") }),
+				H("routing.targets", { targets: c.map(G).join(", ") }),
 				" ",
-				a && V("routing.next", {
-					target: U(a.tier),
-					time: I(a.in_s)
+				a && H("routing.next", {
+					target: G(a.tier),
+					time: d(a.in_s)
 				})
 			] }),
-			y("p", { children: y("b", { children: o ? V("routing.eligible", {
+			y("p", { children: y("b", { children: o ? H("routing.eligible", {
 				eligible: e.eligible,
 				signedIn: o
-			}) : V("routing.nobody") }) }),
+			}) : H("routing.nobody") }) }),
 			e.excluded.map(({ cause: e, agents: t }) => y("p", {
 				class: "row",
 				children: [
 					y("span", {
 						class: "grow",
-						children: V(`cause.${e}`)
+						children: H(`cause.${e}`)
 					}),
 					y("span", {
 						class: "full",
@@ -73,20 +74,20 @@ function or({ wait: e }) {
 		]
 	});
 }
-function sr({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = u(a?.levels), l = a?.tier ? [
-		V("routing.chosen", {
+function rr({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: c } = e, l = C(a?.levels), u = a?.tier ? [
+		H("routing.chosen", {
 			count: a.eligible,
-			idle: I(a.idle_s)
+			idle: d(a.idle_s)
 		}),
-		c && V("routing.skills", { skills: c }),
-		V("routing.tier", {
+		l && H("routing.skills", { skills: l }),
+		H("routing.tier", {
 			tier: a.tier,
-			queue: O(w(r)),
+			queue: s(D(r)),
 			ahead: a.ahead
 		}),
-		o && V("routing.runnerUp", { name: O(R(o)) })
-	] : [V(a ? "routing.preferred" : "routing.unknown")];
+		o && H("routing.runnerUp", { name: s(S(o)) })
+	] : [H(a ? "routing.preferred" : "routing.unknown")];
 	return y("div", {
 		class: "decision",
 		children: [
@@ -95,126 +96,126 @@ function sr({ decision: e }) {
 				children: [y("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: R(n ?? "")
+					children: S(n ?? "")
 				}), y("span", {
 					class: "soft",
 					children: [
-						V(`outcome.${i}`),
+						H(`outcome.${i}`),
 						", ",
-						ae(Date.parse(t))
+						h(Date.parse(t))
 					]
 				})]
 			}),
-			y("p", { children: l.filter(Boolean).join(" ") }),
-			s.map((e) => y("p", {
+			y("p", { children: u.filter(Boolean).join(" ") }),
+			c.map((e) => y("p", {
 				class: "soft",
-				children: V("routing.skipped", {
-					name: O(R(e.agent ?? "")),
-					cause: V(`cause.${e.cause}`)
+				children: H("routing.skipped", {
+					name: s(S(e.agent ?? "")),
+					cause: H(`cause.${e.cause}`)
 				})
 			}, e.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
-function cr({ supervisor: e }) {
+function ir({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? y(ar, {
+	return t ? t.what === "routing" ? y(tr, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? y(ur, {
+	}) : t.what === "hand" ? y(or, {
 		asks: t,
 		supervisor: e
-	}, t.session) : y(dr, {
+	}, t.session) : y(sr, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function lr() {
-	let e = S.value?.queues ?? [], t = S.value?.agents ?? [];
+function ar() {
+	let e = z.value?.queues ?? [], t = z.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: w(e),
-		group: V("hand.queue")
+		label: D(e),
+		group: H("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(w).join(", "),
-		group: V("hand.colleague")
+		hint: n.map(D).join(", "),
+		group: H("hand.colleague")
 	}))];
 }
-function ur({ asks: { session: t, name: n }, supervisor: r }) {
-	let i = m(""), a = m(""), o = lr(), c = () => r.dialog.value = null, l = (e) => {
-		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), s = re(o, i);
-		if (!s) {
-			a.value = V("hand.unknown", { name: O(i) });
+function or({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = f(""), i = f(""), a = ar(), o = () => n.dialog.value = null, c = (t) => {
+		let r = new FormData(t), c = String(r.get("target") ?? "").trim(), l = it(a, c);
+		if (!l) {
+			i.value = H("hand.unknown", { name: s(c) });
 			return;
 		}
-		let [l = "", u = ""] = s.value.split(/ (.*)/s);
-		c(), r.transfer(t, l === "agent" ? { agent: u } : { queue: u }, s.label, String(n.get("word") ?? "").trim());
-	}, u = V("hand.title", { name: O(n) });
-	return y(T, {
-		label: u,
+		let [u = "", d = ""] = l.value.split(/ (.*)/s);
+		o(), n.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(r.get("word") ?? "").trim());
+	}, l = H("hand.title", { name: s(t) });
+	return y(P, {
+		label: l,
 		class: "ask",
-		onClose: c,
+		onClose: o,
 		children: y("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				y("h2", { children: u }),
-				y(s, {
+				y("h2", { children: l }),
+				y(le, {
 					name: "target",
-					label: V("hand.to"),
-					choices: o,
-					text: i.value,
+					label: H("hand.to"),
+					choices: a,
+					text: r.value,
 					onText: (e) => {
-						i.value = e, a.value = "";
+						r.value = e, i.value = "";
 					},
-					trouble: a.value
+					trouble: i.value
 				}),
-				y(de, {
-					label: V("hand.note"),
+				y(st, {
+					label: H("hand.note"),
 					name: "word",
 					lines: 2
 				}),
 				y("div", {
 					class: "row",
-					children: [y(e, {
+					children: [y(N, {
 						type: "submit",
 						primary: !0,
-						children: V("hand.go")
-					}), y(e, {
-						onClick: c,
-						children: V("dialog.cancel")
+						children: H("hand.go")
+					}), y(N, {
+						onClick: o,
+						children: H("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function dr({ asks: { session: t, name: n }, supervisor: r }) {
-	let i = () => r.dialog.value = null, a = V("close.title", { name: O(n) });
-	return y(T, {
-		label: a,
+function sr({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = () => n.dialog.value = null, i = H("close.title", { name: s(t) });
+	return y(P, {
+		label: i,
 		class: "ask",
-		onClose: i,
+		onClose: r,
 		children: y("form", {
-			onSubmit: (e) => {
-				e.preventDefault(), i(), r.close(t);
+			onSubmit: (t) => {
+				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				y("h2", { children: a }),
-				y("p", { children: V("close.what") }),
+				y("h2", { children: i }),
+				y("p", { children: H("close.what") }),
 				y("div", {
 					class: "row",
-					children: [y(e, {
+					children: [y(N, {
 						type: "submit",
 						primary: !0,
-						children: V("act.close")
-					}), y(e, {
-						onClick: i,
-						children: V("dialog.cancel")
+						children: H("act.close")
+					}), y(N, {
+						onClick: r,
+						children: H("dialog.cancel")
 					})]
 				})
 			]
@@ -222,8 +223,8 @@ function dr({ asks: { session: t, name: n }, supervisor: r }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function W({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...rr(e)].filter(([, e]) => e.length > 0);
+function K({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...ln(e)].filter(([, e]) => e.length > 0);
 	return y("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
@@ -231,24 +232,24 @@ function W({ agents: e, supervisor: t }) {
 			y("h2", {
 				id: "agents",
 				children: [
-					V("agents.title"),
+					H("agents.title"),
 					" ",
-					y("span", { children: V("agents.signedIn", { count: n }) })
+					y("span", { children: H("agents.signedIn", { count: n }) })
 				]
 			}),
 			r.length === 0 && y("p", {
 				class: "none",
-				children: V("agents.none")
+				children: H("agents.none")
 			}),
 			r.map(([e, n]) => y("div", {
 				class: "group",
 				children: [y("h3", { children: [
-					V(`agents.${e}`),
+					H(`agents.${e}`),
 					" ",
 					y("span", { children: n.length })
 				] }), y("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => y(ei, {
+					children: n.map((n) => y(cr, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -258,83 +259,83 @@ function W({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function ei({ row: t, group: n, supervisor: r }) {
-	let { agent: i, nick: a, busy: o, capacity: s, reason: l, since: f } = t, p = r.followed.value.includes(i), m = O(a), h = sn(t), g = t.state === "ready" ? "not_ready" : "ready", _ = u(t.skills);
+function cr({ row: e, group: t, supervisor: n }) {
+	let { agent: r, nick: i, busy: a, capacity: o, reason: c, since: l } = e, u = n.followed.value.includes(r), f = s(i), p = en(e), m = e.state === "ready" ? "not_ready" : "ready", h = C(e.skills);
 	return y("li", { children: [
 		y("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": p,
-			title: V(p ? "agents.unfollow" : "agents.follow", { name: m }),
-			onClick: () => p ? r.unfollow(i) : r.follow(i),
+			"aria-pressed": u,
+			title: H(u ? "agents.unfollow" : "agents.follow", { name: f }),
+			onClick: () => u ? n.unfollow(r) : n.follow(r),
 			children: [y("span", {
 				class: "cut",
 				dir: "auto",
-				children: a
-			}), y(ot, { size: "small" })]
+				children: i
+			}), y(ne, { size: "small" })]
 		}),
-		n === "look" && y("span", {
+		t === "look" && y("span", {
 			class: "soft cut grow",
-			children: V("agents.lost", { count: o })
+			children: H("agents.lost", { count: a })
 		}),
-		n === "away" && y("span", {
+		t === "away" && y("span", {
 			class: "soft cut grow",
-			children: l === "no_answer" ? V("agents.noAnswer") : l
+			children: c === "no_answer" ? H("agents.noAnswer") : c
 		}),
-		n === "away" && h === 0 ? y("span", {
+		t === "away" && p === 0 ? y("span", {
 			class: "end soft",
-			children: f ? I(nn(f)) : ""
+			children: l ? d(ee(l)) : ""
 		}) : y("button", {
 			type: "button",
 			class: "load end",
-			title: V("agents.listOf", { name: m }),
-			onClick: () => P({ agent: i }),
+			title: H("agents.listOf", { name: f }),
+			onClick: () => R({ agent: r }),
 			children: [y("span", {
 				class: "full",
-				style: { "--t": s ? Math.min(1, h / s) : 1 }
-			}), V("agents.load", {
-				busy: h,
-				capacity: s
+				style: { "--t": o ? Math.min(1, p / o) : 1 }
+			}), H("agents.load", {
+				busy: p,
+				capacity: o
 			})]
 		}),
-		n !== "look" && c() && y(d, {
-			label: V("agents.actions", { name: m }),
-			icon: L,
-			children: [_ && y("p", {
+		t !== "look" && M() && y(de, {
+			label: H("agents.actions", { name: f }),
+			icon: k,
+			children: [h && y("p", {
 				class: "soft",
-				children: V("routing.skills", { skills: _ })
-			}), y(e, {
+				children: H("routing.skills", { skills: h })
+			}), y(N, {
 				bare: !0,
-				onClick: () => void r.setAgentState(i, m, g),
-				children: V(`agents.${g}`)
+				onClick: () => void n.setAgentState(r, f, m),
+				children: H(`agents.${m}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function ti({ board: t }) {
-	let n = B(t).filter(({ overdue: e }) => e).length;
+function lr({ board: e }) {
+	let t = V(e).filter(({ overdue: e }) => e).length;
 	return y("div", {
 		role: "alert",
-		class: n ? "news bad" : "news",
-		children: [n > 0 && y("span", {
+		class: t ? "news bad" : "news",
+		children: [t > 0 && y("span", {
 			class: "grow",
-			children: V("overdue.count", { count: n })
-		}), n > 0 && j.value.state !== "overdue" && y(e, {
+			children: H("overdue.count", { count: t })
+		}), t > 0 && j.value.state !== "overdue" && y(N, {
 			small: !0,
-			onClick: () => P({
+			onClick: () => R({
 				state: "overdue",
 				queue: "",
 				service: "",
 				agent: "",
 				text: ""
 			}),
-			children: V("overdue.show")
+			children: H("overdue.show")
 		})]
 	});
 }
 // src/watch/board/still.ts
-function ni(e, t, n) {
+function ur(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -347,10 +348,10 @@ function ni(e, t, n) {
 		gone: !1
 	}))];
 }
-function G(e, t, n = "") {
-	let r = m(!1), i = x(e), a = x(n), o = a.current === n;
+function q(e, t, n = "") {
+	let r = f(!1), i = O(e), a = O(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? ni(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? ur(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -372,7 +373,7 @@ function G(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var K = 50, ri = [
+var J = 50, dr = [
 	"",
 	"late",
 	"overdue",
@@ -380,18 +381,18 @@ var K = 50, ri = [
 	"open",
 	"after"
 ];
-function ii({ supervisor: t, board: n }) {
-	let r = m(K), i = j.value, a = ln(B(n), i, {
-		late: F.value - H.value * 1e3,
-		unitOf: (e) => S.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: R
-	}), { list: o, hands: s } = G(a, ({ session: e }) => e, JSON.stringify(i)), c = [
+function ei({ supervisor: e, board: t }) {
+	let n = f(J), r = j.value, i = nn(V(t), r, {
+		late: x.value - U.value * 1e3,
+		unitOf: (e) => z.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: S
+	}), { list: a, hands: o } = q(i, ({ session: e }) => e, JSON.stringify(r)), s = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => i[e]), l = n.more.waiting + n.more.open;
+	].some((e) => r[e]), c = t.more.waiting + t.more.open;
 	return y("section", {
 		class: "card people",
 		"aria-labelledby": "people",
@@ -399,36 +400,36 @@ function ii({ supervisor: t, board: n }) {
 			y("h2", {
 				id: "people",
 				children: [
-					V("people.title"),
+					H("people.title"),
 					" ",
 					y("span", { children: [
-						V("people.count", { count: a.length }),
+						H("people.count", { count: i.length }),
 						" ",
-						l > 0 && V("people.more", { count: l })
+						c > 0 && H("people.more", { count: c })
 					] })
 				]
 			}),
-			y(ai, { board: n }),
-			o.length === 0 ? y("p", {
+			y(ti, { board: t }),
+			a.length === 0 ? y("p", {
 				class: "none",
 				children: [
-					V(c ? "people.noneFound" : "people.none"),
+					H(s ? "people.noneFound" : "people.none"),
 					" ",
-					c && y(e, {
+					s && y(N, {
 						small: !0,
-						onClick: () => P({
+						onClick: () => R({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: V("people.clear")
+						children: H("people.clear")
 					})
 				]
 			}) : y("table", {
 				class: "waits",
-				...s,
+				...o,
 				children: [y("thead", { children: y("tr", { children: [
 					"who",
 					"service",
@@ -439,84 +440,84 @@ function ii({ supervisor: t, board: n }) {
 					class: e,
 					children: y("span", {
 						class: "unseen",
-						children: V(`people.${e}`)
+						children: H(`people.${e}`)
 					})
-				}, e)) }) }), y("tbody", { children: o.slice(0, r.value).map(({ row: e, gone: n }) => y(si, {
-					row: e,
+				}, e)) }) }), y("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => y(ri, {
+					row: t,
 					gone: n,
-					supervisor: t
-				}, e.session)) })]
+					supervisor: e
+				}, t.session)) })]
 			}),
-			o.length > r.value && y(e, {
+			a.length > n.value && y(N, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => r.value += K,
-				children: V("people.rest", { count: Math.min(K, o.length - r.value) })
+				onClick: () => n.value += J,
+				children: H("people.rest", { count: Math.min(J, a.length - n.value) })
 			})
 		]
 	});
 }
-function ai({ board: e }) {
-	let t = (e) => e === "late" ? V("people.late", { time: I(H.value) }) : V(e ? `people.${e}` : "people.all"), n = S.value?.services ?? [];
+function ti({ board: e }) {
+	let t = (e) => e === "late" ? H("people.late", { time: d(U.value) }) : H(e ? `people.${e}` : "people.all"), n = z.value?.services ?? [];
 	return y("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": V("people.title"),
+		"aria-label": H("people.title"),
 		children: [
 			y("label", {
 				class: "find",
-				children: [y(i, {}), y("input", {
+				children: [y(m, {}), y("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: V("people.find"),
-					"aria-label": V("people.find"),
+					placeholder: H("people.find"),
+					"aria-label": H("people.find"),
 					value: j.value.text ?? "",
-					onInput: ({ currentTarget: e }) => P({ text: e.value })
+					onInput: ({ currentTarget: e }) => R({ text: e.value })
 				})]
 			}),
-			y(q, {
+			y(Y, {
 				name: "state",
-				label: V("people.state"),
-				all: ri.map((e) => [e, t(e)])
+				label: H("people.state"),
+				all: dr.map((e) => [e, t(e)])
 			}),
-			y(q, {
+			y(Y, {
 				name: "queue",
-				label: V("people.queue"),
-				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, w(e)])]
+				label: H("people.queue"),
+				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, D(e)])]
 			}),
-			n.length > 1 && y(q, {
+			n.length > 1 && y(Y, {
 				name: "service",
-				label: V("people.service"),
-				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, N(e)])]
+				label: H("people.service"),
+				all: [["", H("people.anyService")], ...n.map(({ service: e }) => [e, I(e)])]
 			}),
-			y(q, {
+			y(Y, {
 				name: "agent",
-				label: V("people.agent"),
-				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: H("people.agent"),
+				all: [["", H("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function q({ name: e, label: t, all: n }) {
+function Y({ name: e, label: t, all: n }) {
 	let r = j.value[e] ?? "";
 	return y("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => P({ [e]: t.value }),
+		onChange: ({ currentTarget: t }) => R({ [e]: t.value }),
 		children: n.map(([e, t]) => y("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function oi({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? V("people.inLine", { queue: O(w(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: O(R(n)) }) : V("people.alone");
+function ni({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? H("people.inLine", { queue: s(D(t ?? "")) }) : n ? H(e === "after" ? "people.finishing" : "people.with", { agent: s(S(n)) }) : H("people.alone");
 }
-function si({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: o, state: s, since: c } = e, l = i || V("people.customer"), u = s === "waiting" ? z(c) : null, d = u?.seconds ?? (F.value - Date.parse(c)) / 1e3;
+function ri({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: a, state: o, since: c } = e, l = i || H("people.customer"), u = o === "waiting" ? B(c) : null, f = u?.seconds ?? (x.value - Date.parse(c)) / 1e3;
 	return y("tr", {
 		class: t ? "gone" : "",
 		children: [
@@ -526,7 +527,7 @@ function si({ row: e, gone: t, supervisor: n }) {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: O(l) }),
+					title: H("act.lookAt", { name: s(l) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
 					children: l
@@ -537,8 +538,12 @@ function si({ row: e, gone: t, supervisor: n }) {
 				children: [y("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: N(o)
-				}), !t && y(ci, {
+					children: [
+						y(W, { channel: e.channel }),
+						" ",
+						I(a)
+					]
+				}), !t && y(ii, {
 					row: e,
 					name: l,
 					supervisor: n
@@ -546,80 +551,80 @@ function si({ row: e, gone: t, supervisor: n }) {
 			}),
 			y("td", {
 				class: "cut",
-				title: e.overdue ? V("people.overdue") : void 0,
+				title: e.overdue ? H("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && y(a, {
+					e.overdue && !t && y(ot, {
 						size: "small",
 						class: "overdue"
 					}),
 					e.overdue && !t && y("span", {
 						class: "unseen",
-						children: V("people.overdue")
+						children: H("people.overdue")
 					}),
-					t ? V("people.gone") : oi(e)
+					t ? H("people.gone") : ni(e)
 				]
 			}),
 			y("td", {
 				class: `n time ${u?.heat ?? ""}`,
-				children: t ? "–" : I(d)
+				children: t ? "–" : d(f)
 			})
 		]
 	});
 }
-function ci({ row: { session: t, state: n, agent: r }, name: i, supervisor: a }) {
-	let { take: o } = a, s = o.wanted.value.has(t);
+function ii({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+	let { take: a } = i, o = a.wanted.value.has(e);
 	return y("span", {
 		class: "acts",
 		children: [
-			y(e, {
+			y(N, {
 				small: !0,
-				onClick: () => a.monitor(t),
-				children: V("act.look")
+				onClick: () => i.monitor(e),
+				children: H("act.look")
 			}),
-			y(e, {
+			y(N, {
 				small: !0,
-				title: V("act.routingLong"),
-				onClick: () => a.dialog.value = {
+				title: H("act.routingLong"),
+				onClick: () => i.dialog.value = {
 					what: "routing",
-					session: t,
-					name: i
+					session: e,
+					name: r
 				},
-				children: V("act.routing")
+				children: H("act.routing")
 			}),
-			n !== "after" && y(e, {
+			t !== "after" && y(N, {
 				small: !0,
-				onClick: () => a.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "hand",
-					session: t,
-					name: i
+					session: e,
+					name: r
 				},
-				children: V("act.hand")
+				children: H("act.hand")
 			}),
-			n !== "after" && r !== a.me && (s || o.isPossible) && y(e, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && y(N, {
 				small: !0,
-				disabled: s,
-				onClick: () => void o.go(t, r),
-				children: V(s ? "act.taking" : "act.take")
+				disabled: o,
+				onClick: () => void a.go(e, n),
+				children: H(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function li({ queues: e, trend: t }) {
-	let { list: n, hands: r } = G(dn(e), ({ queue: e }) => e);
+function ai({ queues: e, trend: t }) {
+	let { list: n, hands: r } = q(an(e), ({ queue: e }) => e);
 	return y("section", {
 		class: "card",
 		"aria-labelledby": "queues",
 		children: [y("h2", {
 			id: "queues",
 			children: [
-				V("queues.title"),
+				H("queues.title"),
 				" ",
-				y("span", { children: V("queues.order") })
+				y("span", { children: H("queues.order") })
 			]
 		}), e.length === 0 ? y("p", {
 			class: "none",
-			children: V("queues.none")
+			children: H("queues.none")
 		}) : y("table", {
 			class: "queues",
 			...r,
@@ -628,48 +633,48 @@ function li({ queues: e, trend: t }) {
 					scope: "col",
 					children: y("span", {
 						class: "unseen",
-						children: V("queues.name")
+						children: H("queues.name")
 					})
 				}),
 				y("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.line")
+					children: H("queues.line")
 				}),
 				y("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.longest")
+					children: H("queues.longest")
 				}),
 				y("th", {
 					scope: "col",
 					class: "n estimate",
-					children: V("queues.estimate")
+					children: H("queues.estimate")
 				}),
 				y("th", {
 					scope: "col",
 					class: "hour",
-					children: V("queues.hour")
+					children: H("queues.hour")
 				}),
 				y("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.room")
+					children: H("queues.room")
 				}),
 				y("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.staffed")
+					children: H("queues.staffed")
 				})
-			] }) }), y("tbody", { children: n.map(({ row: e }) => y(ui, {
+			] }) }), y("tbody", { children: n.map(({ row: e }) => y(oi, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function ui({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = z(i), c = w(n), l = j.value.queue === n;
+function oi({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = B(i), c = D(n), l = j.value.queue === n;
 	return y("tr", {
 		class: s.heat,
 		children: [
@@ -682,9 +687,9 @@ function ui({ row: e, trend: t }) {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("queues.show", { queue: c }),
+					title: H("queues.show", { queue: c }),
 					"aria-pressed": l,
-					onClick: () => P({ queue: l ? "" : n }),
+					onClick: () => R({ queue: l ? "" : n }),
 					children: c
 				})]
 			}),
@@ -694,15 +699,15 @@ function ui({ row: e, trend: t }) {
 			}),
 			y("td", {
 				class: "n time",
-				children: i ? I(s.seconds) : "–"
+				children: i ? d(s.seconds) : "–"
 			}),
 			y("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? I(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? d(e.wait_s) : "–"
 			}),
 			y("td", {
 				class: "hour",
-				children: y(ea, { counts: cn(t, n, F.value) })
+				children: y(ci, { counts: tn(t, n, x.value) })
 			}),
 			y("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
@@ -715,247 +720,246 @@ function ui({ row: e, trend: t }) {
 		]
 	});
 }
-var J = 110, di = 20;
-function ea({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = J / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+var X = 110, si = 20;
+function ci({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = X / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
 	return y("svg", {
 		class: "spark",
-		viewBox: `0 0 ${J} ${di}`,
+		viewBox: `0 0 ${X} ${si}`,
 		role: "img",
-		"aria-label": V("queues.hourIs", { most: t }),
+		"aria-label": H("queues.hourIs", { most: t }),
 		children: y("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ta({ chat: t, socket: i, name: a }) {
-	let o = t.summary.value.mode === "open", s = m("all"), c = o ? s.value : "staff", l = O(a);
-	return y(_, {
-		class: c === "staff" ? "whispers" : "",
-		draft: t.draft(c),
-		label: c === "staff" ? V("write.coach", { name: l }) : r("write.label"),
-		hint: c === "staff" ? V("write.coach", { name: l }) : r("write.hint"),
-		onSend: (e) => t.model.send(e, { audience: c }),
-		onTyping: (e) => {
-			c === "all" && i.send({
+function li({ chat: e, socket: t, name: n }) {
+	let i = e.summary.value.mode === "open", a = f("all"), o = i ? a.value : "staff", c = s(n);
+	return y(p, {
+		class: o === "staff" ? "whispers" : "",
+		draft: e.draft(o),
+		label: o === "staff" ? H("write.coach", { name: c }) : l("write.label"),
+		hint: o === "staff" ? H("write.coach", { name: c }) : l("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: o }),
+		onTyping: (n) => {
+			o === "all" && t.send({
 				op: "typing",
-				session: t.session,
-				on: e
+				session: e.session,
+				on: n
 			});
 		},
-		before: o && y("fieldset", {
+		before: i && y("fieldset", {
 			class: "switch",
 			children: [y("legend", {
 				class: "unseen",
-				children: V("write.to")
-			}), ["all", "staff"].map((e) => y("label", { children: [
+				children: H("write.to")
+			}), ["all", "staff"].map((t) => y("label", { children: [
 				y("input", {
 					type: "radio",
-					name: `to-${t.session}`,
-					checked: c === e,
-					onChange: () => s.value = e
+					name: `to-${e.session}`,
+					checked: o === t,
+					onChange: () => a.value = t
 				}),
-				e === "staff" && y(nt, { size: "small" }),
+				t === "staff" && y(r, { size: "small" }),
 				y("span", {
 					class: "cut",
-					children: e === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: l })
+					children: t === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: c })
 				})
-			] }, e))]
+			] }, t))]
 		}),
-		after: y(e, {
+		after: y(N, {
 			type: "submit",
 			primary: !0,
-			iconLabel: r("write.send"),
-			icon: n,
+			iconLabel: l("write.send"),
+			icon: te,
 			class: "send"
 		})
-	}, c);
+	}, o);
 }
 // src/watch/monitored/ChatCard.tsx
-var na = [
+var ui = [
 	"unseen",
 	"coach",
 	"open"
-], ra = {
+], di = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ia({ chat: n, supervisor: r }) {
-	let { model: i } = n, a = n.summary.value, o = a.nick || V("people.customer"), s = z(a.waitingSince), c = i.events.value.length === 0, l = a.queue ? w(a.queue) : a.service && N(a.service), u = a.agent === r.me;
+function ea({ chat: e, supervisor: t }) {
+	let { model: n } = e, r = e.summary.value, a = r.nick || H("people.customer"), o = B(r.waitingSince), c = n.events.value.length === 0, l = r.queue ? D(r.queue) : r.service && I(r.service), u = r.agent === t.me;
 	return y("article", {
 		class: "seat",
-		"aria-label": V("seat.title", { name: O(o) }),
+		"aria-label": H("seat.title", { name: s(a) }),
 		children: [
 			y("header", {
-				class: `tide ${s.heat}`,
-				style: { "--t": s.part },
+				class: `tide ${o.heat}`,
+				style: { "--t": o.part },
 				children: [
 					y("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? V("seat.loads") : o
+						children: c ? H("seat.loads") : a
 					}),
+					y(W, { channel: r.channel }),
 					y("span", {
 						class: "soft cut grow small-text",
-						children: [l, a.agent && V("people.with", { agent: O(R(a.agent)) })].filter(Boolean).join(" · ")
+						children: [l, r.agent && H("people.with", { agent: s(S(r.agent)) })].filter(Boolean).join(" · ")
 					}),
-					a.waitingSince && y("span", {
+					r.waitingSince && y("span", {
 						class: "time",
-						title: V("seat.waits", { time: I(s.seconds) }),
-						children: I(s.seconds)
+						title: H("seat.waits", { time: d(o.seconds) }),
+						children: d(o.seconds)
 					}),
-					!a.isClosed && !c && y(oa, {
-						chat: n,
-						name: o,
-						supervisor: r
+					!r.isClosed && !c && y(na, {
+						chat: e,
+						name: a,
+						supervisor: t
 					}),
-					y(e, {
+					y(N, {
 						bare: !0,
 						small: !0,
-						iconLabel: V("seat.leave"),
-						icon: k,
-						onClick: () => r.leave(n)
+						iconLabel: H("seat.leave"),
+						icon: E,
+						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			y(le, {
-				model: i,
-				describe: se,
-				author: rt,
-				whisper: (e, t) => ut(e.event, t),
-				original: st,
-				children: [y(tn, { model: i }), y(te, {
-					model: i,
-					explain: t,
-					describeWrite: ({ frame: e }) => V(ra[e.op] ?? "seat.more"),
-					onEdit: (e, { frame: t }) => {
-						let r = n.draft(t.audience === "staff" ? "staff" : "all");
-						r.value = r.value ? `${e}
-${r.value}` : e;
+			y(dn, {
+				model: n,
+				canWrite: r.mode === "open" && !r.isClosed,
+				children: [y(re, { model: n }), y(i, {
+					model: n,
+					explain: v,
+					describeWrite: (e) => un(e) ?? H(di[e.frame.op] ?? "seat.more"),
+					onEdit: (t, { frame: n }) => {
+						let r = e.draft(n.audience === "staff" ? "staff" : "all");
+						r.value = r.value ? `${t}
+${r.value}` : t;
 					}
 				})]
 			}),
-			a.isClosed ? y("p", {
+			r.isClosed ? y("p", {
 				class: "under",
-				children: V("seat.over")
+				children: H("seat.over")
 			}) : y("footer", { children: [u ? y("p", {
 				class: "under",
 				children: [
-					V("seat.yours"),
+					H("seat.yours"),
 					" ",
 					y("a", {
 						...A("watch", ""),
-						children: V("seat.desk")
+						children: H("seat.desk")
 					})
 				]
-			}) : y(aa, {
-				chat: n,
-				supervisor: r
-			}), (a.mode === "coach" || a.mode === "open") && y(ta, {
-				chat: n,
-				socket: r.socket,
-				name: o
+			}) : y(ta, {
+				chat: e,
+				supervisor: t
+			}), (r.mode === "coach" || r.mode === "open") && y(li, {
+				chat: e,
+				socket: t.socket,
+				name: a
 			})] })
 		]
 	});
 }
-function aa({ chat: e, supervisor: t }) {
+function ta({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
 	return y("fieldset", {
 		class: "switch",
 		children: [y("legend", {
 			class: "unseen",
-			children: V("seat.part")
-		}), na.map((r) => y("label", { children: [y("input", {
+			children: H("seat.part")
+		}), ui.map((r) => y("label", { children: [y("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
 			onChange: () => t.join(e, r)
-		}), V(`seat.${r}`)] }, r))]
+		}), H(`seat.${r}`)] }, r))]
 	});
 }
-function oa({ chat: { session: t, summary: n }, name: r, supervisor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(t);
-	return y(d, {
-		label: V("seat.more"),
-		icon: L,
+function na({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+	let { take: i } = r, a = i.wanted.value.has(e);
+	return y(de, {
+		label: H("seat.more"),
+		icon: k,
 		children: [
-			y(e, {
+			y(N, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "hand",
-					session: t,
-					name: r
+					session: e,
+					name: n
 				},
-				children: V("act.hand")
+				children: H("act.hand")
 			}),
-			n.value.agent !== i.me && (o || a.isPossible) && y(e, {
+			t.value.agent !== r.me && (a || i.isPossible) && y(N, {
 				bare: !0,
-				disabled: o,
-				onClick: () => void a.go(t, n.value.agent || null),
-				children: V(o ? "act.taking" : "act.take")
+				disabled: a,
+				onClick: () => void i.go(e, t.value.agent || null),
+				children: H(a ? "act.taking" : "act.take")
 			}),
-			y(e, {
+			y(N, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "routing",
-					session: t,
-					name: r
+					session: e,
+					name: n
 				},
-				children: V("act.routingLong")
+				children: H("act.routingLong")
 			}),
-			y(e, {
+			y(N, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "close",
-					session: t,
-					name: r
+					session: e,
+					name: n
 				},
-				children: V("act.close")
+				children: H("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function sa({ supervisor: t }) {
-	let n = t.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = t.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
+function ra({ supervisor: e }) {
+	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
 	return y("section", {
 		class: "seats",
-		"aria-label": V("seats.title"),
-		children: [(t.followed.value.length > 0 || r > 0) && y("header", { children: [
-			t.followed.value.map((e) => y("span", {
+		"aria-label": H("seats.title"),
+		children: [(e.followed.value.length > 0 || n > 0) && y("header", { children: [
+			e.followed.value.map((t) => y("span", {
 				class: "chip",
-				children: [V("seats.of", { name: O(R(e)) }), y("button", {
+				children: [H("seats.of", { name: s(S(t)) }), y("button", {
 					type: "button",
 					class: "link",
-					"aria-label": V("agents.unfollow", { name: R(e) }),
-					onClick: () => t.unfollow(e),
-					children: V("seats.stop")
+					"aria-label": H("agents.unfollow", { name: S(t) }),
+					onClick: () => e.unfollow(t),
+					children: H("seats.stop")
 				})]
-			}, e)),
+			}, t)),
 			y("span", { class: "grow" }),
-			r > 0 && y(e, {
+			n > 0 && y(N, {
 				bare: !0,
 				small: !0,
-				onClick: () => t.dismissEnded(),
-				children: V("seats.clear", { count: r })
+				onClick: () => e.dismissEnded(),
+				children: H("seats.clear", { count: n })
 			})
 		] }), y("div", {
 			class: "grid",
-			children: [n.map((e) => y(ia, {
-				chat: e,
-				supervisor: t
-			}, e.session)), i.map((e) => y("p", {
+			children: [t.map((t) => y(ea, {
+				chat: t,
+				supervisor: e
+			}, t.session)), r.map((e) => y("p", {
 				class: "seat none",
-				children: V("seats.quiet", { name: O(R(e)) })
+				children: H("seats.quiet", { name: s(S(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var Y = {
+var Z = {
 	nick: "",
 	customer: 0,
 	service: "",
+	channel: "",
 	queue: "",
 	agent: "",
 	mode: "none",
@@ -963,16 +967,17 @@ var Y = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, ca = {
+}, ia = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function la(e, t, n) {
+function aa(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
-			service: t.service
+			service: t.service,
+			channel: t.channel ?? ""
 		};
 		case "joined": {
 			let { party: r, role: i, nick: a = "", agent: o, audience: s = "all" } = t.party;
@@ -983,7 +988,7 @@ function la(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: ca[String(s)] ?? "open"
+				mode: ia[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -991,10 +996,11 @@ function la(e, t, n) {
 			ownParty: 0,
 			mode: "none"
 		} : e;
+		case "attachment_pending":
 		case "message": return t.by === e.customer && t.by ? {
 			...e,
 			waitingSince: e.waitingSince || t.at
-		} : t.audience === "all" && t.by !== void 0 ? {
+		} : t.audience === "all" && (t.by !== void 0 || t.external) ? {
 			...e,
 			waitingSince: ""
 		} : e;
@@ -1032,17 +1038,17 @@ function la(e, t, n) {
 	}
 }
 // src/watch/monitored/chat.ts
-var X = class {
+var Q = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		E(this, "session", void 0), E(this, "model", void 0), E(this, "summary", void 0), E(this, "followed", void 0), E(this, "store", void 0), E(this, "next", Y), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		_(this, "session", void 0), _(this, "model", void 0), _(this, "summary", void 0), _(this, "followed", void 0), _(this, "store", void 0), _(this, "next", Z), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = la(this.next, e, r);
+				this.next = aa(this.next, e, r);
 			}
-		}), this.summary = l(() => this.model.events.value.length ? this.next : Y);
+		}), this.summary = g(() => this.model.events.value.length ? this.next : Z);
 	}
 	draft(e) {
-		return h(this.store, `session.${this.session}.draft.${e}`);
+		return u(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1059,48 +1065,48 @@ var X = class {
 			}[e]
 		});
 	}
-}, ua = 3e4, da = class {
+}, oa = 3e4, sa = class {
 	constructor(e) {
-		E(this, "own", v(null)), E(this, "wanted", v(new Set())), E(this, "supervisor", void 0), E(this, "before", null), this.supervisor = e;
+		_(this, "own", w(null)), _(this, "wanted", w(new Set())), _(this, "supervisor", void 0), _(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (c() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (M() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
-		await this.supervisor.report(V("take.done"), async () => {
+		await this.supervisor.report(H("take.done"), async () => {
 			let n = {
-				id: D(),
+				id: a(),
 				...t ? { from: t } : {}
 			};
-			await M("POST /v1/sessions/{session}/pull", {
+			await T("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
 		}), this.want(e, !1);
 	}
 	async transferToSelf(e) {
-		await this.supervisor.report(V("take.comes"), async () => {
+		await this.supervisor.report(H("take.comes"), async () => {
 			try {
 				let t = {
-					id: D(),
+					id: a(),
 					agent: this.supervisor.me
 				};
-				await M("POST /v1/sessions/{session}/transfer", {
+				await T("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), ua);
+			setTimeout(() => this.givesUp(e), oa);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !c() && this.answer(t);
+		e && (this.own.value = e), t && !M() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1108,16 +1114,16 @@ var X = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: D(),
+				id: a(),
 				session: t
 			}
 		};
-		if (!n) return void M("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(V("take.done"), () => M("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void T("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(H("take.done"), () => T("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: V("take.late"),
+			text: H("take.late"),
 			isError: !0
 		});
 	}
@@ -1127,48 +1133,48 @@ var X = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await M("POST /v1/agents/me/state", { body: {
-			id: D(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await T("POST /v1/agents/me/state", { body: {
+			id: a(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await M("POST /v1/agents/me/state", { body: {
-			id: D(),
+		this.before = null, e && await T("POST /v1/agents/me/state", { body: {
+			id: a(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, Z = 200, Q = new ce("sessionStorage", "holdfast.watch."), eo = class {
+}, ca = 200, $ = new ut("sessionStorage", "holdfast.watch."), la = class {
 	constructor(e) {
-		E(this, "socket", void 0), E(this, "board", v(null)), E(this, "chats", v([])), E(this, "followed", v(Q.get("followed") ?? [])), E(this, "feedback", v(null)), E(this, "dialog", v(null)), E(this, "trends", new er(Q)), E(this, "take", void 0), E(this, "me", void 0), E(this, "isUnsupported", v(!1)), E(this, "stopTrends", () => {}), E(this, "boardRequestId", ""), E(this, "followRequests", new Map()), this.me = e.agent, this.socket = new at(e, {
-			store: Q,
+		_(this, "socket", void 0), _(this, "board", w(null)), _(this, "chats", w([])), _(this, "followed", w($.get("followed") ?? [])), _(this, "feedback", w(null)), _(this, "dialog", w(null)), _(this, "trends", new on($)), _(this, "take", void 0), _(this, "me", void 0), _(this, "isUnsupported", w(!1)), _(this, "stopTrends", () => {}), _(this, "boardRequestId", ""), _(this, "followRequests", new Map()), this.me = e.agent, this.socket = new tt(e, {
+			store: $,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new da(this);
+		}), this.take = new sa(this);
 	}
 	start() {
-		let e = l(() => Math.floor(F.value / 6e4));
-		this.stopTrends = p(() => {
-			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
+		let t = g(() => Math.floor(x.value / 6e4));
+		this.stopTrends = e(() => {
+			this.board.value && this.trends.add(this.board.value.queues, t.value * 6e4);
 		});
-		for (let e of Q.get("seats") ?? []) this.monitor(e);
+		for (let e of $.get("seats") ?? []) this.monitor(e);
 		this.socket.start();
 	}
 	stop() {
 		this.stopTrends(), this.socket.stop();
 	}
-	monitor(e) {
-		if (this.chats.value.some((t) => t.session === e)) return;
-		let t = new X(e, {
+	monitor(t) {
+		if (this.chats.value.some((e) => e.session === t)) return;
+		let n = new Q(t, {
 			socket: this.socket,
-			store: Q,
+			store: $,
 			me: this.me
 		});
-		this.setChats([...this.chats.value, t]);
-		let n = p(() => {
-			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
+		this.setChats([...this.chats.value, n]);
+		let r = e(() => {
+			n.model.events.value.length && setTimeout(() => this.enter(n, r), ca);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1183,10 +1189,10 @@ var X = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: D(),
+			id: a(),
 			then: "keep"
 		};
-		M("POST /v1/sessions/{session}/leave", {
+		T("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1195,7 +1201,7 @@ var X = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = D();
+		let t = a();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1205,7 +1211,7 @@ var X = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: D(),
+			id: a(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1214,18 +1220,18 @@ var X = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(V("done.handed", { name: O(n) }), async () => {
+		await this.report(H("done.handed", { name: s(n) }), async () => {
 			let n = { session: e };
-			r && await M("POST /v1/sessions/{session}/notes", {
+			r && await T("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: D(),
+					id: a(),
 					text: r
 				}
-			}), await M("POST /v1/sessions/{session}/transfer", {
+			}), await T("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: D(),
+					id: a(),
 					...t
 				}
 			});
@@ -1234,36 +1240,36 @@ var X = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: D() }
+			body: { id: a() }
 		};
-		await this.report(V("done.closed"), () => M("POST /v1/sessions/{session}/close", t));
+		await this.report(H("done.closed"), () => T("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: D(),
+				id: a(),
 				state: n
 			}
 		};
-		await this.report(V(`done.${n}`, { name: t }), () => M("POST /v1/agents/{agent}/state", r));
+		await this.report(H(`done.${n}`, { name: t }), () => T("POST /v1/agents/{agent}/state", r));
 	}
-	async report(e, n) {
+	async report(e, t) {
 		try {
-			await n(), this.feedback.value = {
+			await t(), this.feedback.value = {
 				text: e,
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof ct)) throw e;
+			if (!(e instanceof oe)) throw e;
 			this.feedback.value = {
-				text: t(e.details),
+				text: v(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		b(), this.boardRequestId = D(), this.socket.send({
+		F(), this.boardRequestId = a(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1272,23 +1278,23 @@ var X = class {
 	}
 	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new X(n.session, {
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Q(n.session, {
 			socket: this.socket,
-			store: Q,
+			store: $,
 			me: this.me,
 			followed: n.agent
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
 	}
 	onRejected(e) {
-		let n = this.followRequests.get(e.id ?? "");
-		n && this.setFollowed(this.followed.value.filter((e) => e !== n)), this.feedback.value = {
-			text: t(e),
+		let t = this.followRequests.get(e.id ?? "");
+		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
+			text: v(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(S.value?.queues.map(({ queue: e }) => e));
-		S.value && e.some(({ queue: e }) => !t.has(e)) && b();
+		let t = new Set(z.value?.queues.map(({ queue: e }) => e));
+		z.value && e.some(({ queue: e }) => !t.has(e)) && F();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1297,67 +1303,67 @@ var X = class {
 		let { mode: r } = n.summary.value;
 		this.socket.rewatch(e), setTimeout(() => {
 			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
-		}, Z);
+		}, ca);
 	}
 	drop(e) {
 		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
 	}
 	setChats(e) {
-		this.chats.value = e, Q.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
+		this.chats.value = e, $.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
 	}
 	setFollowed(e) {
-		this.followed.value = e, Q.set("followed", e);
+		this.followed.value = e, $.set("followed", e);
 	}
 };
-function to({ who: e }) {
-	let t = an(() => new eo(e), []);
-	ne(() => (t.start(), () => t.stop()), []);
+function ua({ who: e }) {
+	let t = lt(() => new la(e), []);
+	rt(() => (t.start(), () => t.stop()), []);
 	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return y(et, {
+	return y(ct, {
 		page: "watch",
 		socket: t.socket,
-		status: y(oo, { supervisor: t }),
+		status: y(ro, { supervisor: t }),
 		children: [y("main", {
 			class: `page ${r ? "watching" : ""}`,
 			children: [
 				y("header", { children: [
-					y("h1", { children: V("title") }),
-					y(ro, {}),
-					y(io, {}),
+					y("h1", { children: H("title") }),
+					y(eo, {}),
+					y(to, {}),
 					y("span", { class: "grow" }),
 					y("a", {
 						class: "button bare low",
 						href: function() {
 							let e = j.value.unit;
-							return `${lt("watch/wall")}?${new URLSearchParams({
+							return `${se("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(H.value)
+								limit: String(U.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [y(oe, {}), V("wall.open")]
+						children: [y(ie, {}), H("wall.open")]
 					})
 				] }),
-				y(ao, { supervisor: t }),
-				ue.value ? n ? y(no, {
+				y(no, { supervisor: t }),
+				nt.value ? n ? y(da, {
 					supervisor: t,
 					board: n
-				}) : y(so, { isOld: t.isUnsupported.value }) : y(co, {})
+				}) : y(io, { isOld: t.isUnsupported.value }) : y(ao, {})
 			]
-		}), y(cr, { supervisor: t })]
+		}), y(ir, { supervisor: t })]
 	});
 }
-function no({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = nr(t, j.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return y(C, { children: [
+function da({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = cn(t, j.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return y(L, { children: [
 		t.partial && y("p", {
 			class: "notice",
 			role: "status",
-			children: V("board.partial")
+			children: H("board.partial")
 		}),
-		y(ti, { board: t }),
-		y(un, {
+		y(lr, { board: t }),
+		y(rn, {
 			board: r,
 			trend: n
 		}),
@@ -1366,106 +1372,106 @@ function no({ supervisor: e, board: t }) {
 			children: [y("div", {
 				class: "stack",
 				children: [
-					y(li, {
+					y(ai, {
 						queues: r.queues,
 						trend: n
 					}),
-					y(ii, {
+					y(ei, {
 						supervisor: e,
 						board: t
 					}),
-					i && y(W, {
+					i && y(K, {
 						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), i ? y(sa, { supervisor: e }) : y(W, {
+			}), i ? y(ra, { supervisor: e }) : y(K, {
 				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function ro() {
-	let e = S.value?.units ?? [];
+function eo() {
+	let e = z.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = V("filter.unit");
+	let t = H("filter.unit");
 	return y("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
 		value: j.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => P({ unit: e.value }),
+		onChange: ({ currentTarget: e }) => R({ unit: e.value }),
 		children: [y("option", {
 			value: "",
-			children: V("filter.units")
+			children: H("filter.units")
 		}), e.map(({ unit: e, title: t }) => y("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function io() {
-	let e = V("filter.limit"), t = [...new Set([...on, H.value])].sort((e, t) => e - t);
+function to() {
+	let e = H("filter.limit"), t = [...new Set([...dt, U.value])].sort((e, t) => e - t);
 	return y("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: H.value,
+		value: U.value,
 		onChange: ({ currentTarget: e }) => {
-			tr(Number(e.value)), P({ limit: "" });
+			sn(Number(e.value)), R({ limit: "" });
 		},
 		children: t.map((e) => y("option", {
 			value: e,
-			children: V("filter.limitIs", { time: I(e) })
+			children: H("filter.limitIs", { time: d(e) })
 		}, e))
 	});
 }
-function ao({ supervisor: t }) {
-	let n = t.feedback.value, r = m(0);
-	return g(() => {
-		t.feedback.value && (r.value = F.peek());
-	}), g(() => {
-		F.value - r.value > 8e3 && t.feedback.peek()?.isError === !1 && (t.feedback.value = null);
+function no({ supervisor: e }) {
+	let t = e.feedback.value, n = f(0);
+	return b(() => {
+		e.feedback.value && (n.value = x.peek());
+	}), b(() => {
+		x.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
 	}), y("div", {
-		role: n?.isError ? "alert" : "status",
-		class: `news ${n?.isError ? "bad" : ""}`,
-		children: n && y(C, { children: [y("span", {
+		role: t?.isError ? "alert" : "status",
+		class: `news ${t?.isError ? "bad" : ""}`,
+		children: t && y(L, { children: [y("span", {
 			class: "grow",
-			children: n.text
-		}), y(e, {
+			children: t.text
+		}), y(N, {
 			bare: !0,
 			small: !0,
-			iconLabel: V("news.away"),
-			icon: k,
-			onClick: () => t.feedback.value = null
+			iconLabel: H("news.away"),
+			icon: E,
+			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
-function oo({ supervisor: e }) {
+function ro({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return y("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
+	return y("span", { children: t ? H("status.own", { count: t }) : H("status.watch") });
 }
-var so = ({ isOld: e }) => y("p", {
+var io = ({ isOld: e }) => y("p", {
 	class: "empty",
 	role: "status",
-	children: V(e ? "board.old" : "board.waits")
-}), co = () => y("div", {
+	children: H(e ? "board.old" : "board.waits")
+}), ao = () => y("div", {
 	class: "empty",
 	children: [
-		y("h2", { children: V("need.supervisor") }),
-		y("p", { children: V("need.how") }),
+		y("h2", { children: H("need.supervisor") }),
+		y("p", { children: H("need.how") }),
 		y("a", {
 			...A("watch", ""),
-			children: V("seat.desk")
+			children: H("seat.desk")
 		})
 	]
-}), $ = document.getElementById("page");
-await it(navigator.languages, tt), $ && o(y(
+}), oo = document.getElementById("page");
+await at(navigator.languages, t), oo && ce(y(
 	// src/watch/Watch.tsx
 	function() {
-		let e = dt.value;
-		return e ? y(to, { who: e }, e.agent) : y(en, {});
+		let e = et.value;
+		return e ? y(ua, { who: e }, e.agent) : y(ae, {});
 	},
 	{}
-), $);
+), oo);

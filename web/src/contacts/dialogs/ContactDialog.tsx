@@ -1,5 +1,6 @@
 /** A contact from a search. Supervisors see all of it; agents see its names and identifiers. */
 
+import type { ComponentChildren } from "preact";
 import type { ContactSummary, RecordHead } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { tStaff } from "../../i18n/staff.ts";
@@ -18,18 +19,24 @@ interface ContactDialogProps {
   summary: ContactSummary;
   /** A conversation that can be linked to this contact. */
   conversation?: { session: string; name: string } | undefined;
+  /** Buttons below the name. */
+  actions?: ComponentChildren;
   onOpen: (record: RecordHead) => void;
   onClose: () => void;
 }
 
-export function ContactDialog({ summary, conversation, onOpen, onClose }: ContactDialogProps) {
+export function ContactDialog({ summary, conversation, actions, onOpen, onClose }: ContactDialogProps) {
   const { busy, error, run } = useAction();
   const link = async (session: string) => {
     if (await run(() => linkConversation(session, summary.contact_id))) onClose();
   };
   return (
     <Dialog label={contactName(summary)} class="form-dialog contact-dialog" onClose={onClose}>
-      {isSupervisor.value ? <Whole id={summary.contact_id} onOpen={onOpen} /> : <Summary summary={summary} />}
+      {isSupervisor.value ? (
+        <Whole id={summary.contact_id} actions={actions} onOpen={onOpen} />
+      ) : (
+        <Summary summary={summary} actions={actions} />
+      )}
       <div class="contact-section">
         <ErrorLine text={error.value} />
         <div class="row actions">
@@ -45,11 +52,11 @@ export function ContactDialog({ summary, conversation, onOpen, onClose }: Contac
   );
 }
 
-function Whole({ id, onOpen }: { id: string; onOpen: (record: RecordHead) => void }) {
-  return <ContactPanel contact={useContact(id)} onOpen={onOpen} />;
+function Whole({ id, actions, onOpen }: { id: string } & Pick<ContactDialogProps, "actions" | "onOpen">) {
+  return <ContactPanel contact={useContact(id)} actions={actions} onOpen={onOpen} />;
 }
 
-function Summary({ summary }: { summary: ContactSummary }) {
+function Summary({ summary, actions }: Pick<ContactDialogProps, "summary" | "actions">) {
   const name = contactName(summary);
   return (
     <section class="contact-section">
@@ -60,6 +67,7 @@ function Summary({ summary }: { summary: ContactSummary }) {
           <p class="small-text soft">{summary.names.slice(1).map(isolate).join(", ")}</p>
         </div>
       </div>
+      <div class="contact-actions">{actions}</div>
       <dl class="facts">
         <Identifiers identifiers={summary.identifiers} />
       </dl>

@@ -2,12 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import type { ContactItem, HistoryEntry, RecordHead } from "../../api/index.ts";
+import { ChannelBadge, ChannelIcon } from "../../channels/index.ts";
 import { Linked } from "../../conversation/index.ts";
 import { fullTime, shortDay } from "../../i18n/index.ts";
 import { agentName, resultName, serviceTitle } from "../../staff/choices.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
-import { Button, FileIcon, HeadsetIcon, type Icon, MailIcon, WebIcon } from "../../ui/index.tsx";
+import { Button, FileIcon, HeadsetIcon, type Icon, MailIcon } from "../../ui/index.tsx";
 import { tContact } from "../i18n.ts";
 import { labelOf } from "../labels.ts";
 import type { ContactModel } from "../model.ts";
@@ -63,16 +64,16 @@ export function History({ contact, session, selected, onOpen }: HistoryProps) {
 type ConversationProps = { entry: HistoryEntry; record: RecordHead } & Pick<HistoryProps, "selected" | "onOpen">;
 
 function Conversation({ entry, record, selected, onOpen }: ConversationProps) {
-  const { session, service, disposition, last_agent: agent } = record;
+  const { session, service, disposition, last_agent: agent, channel } = record;
   const text = [serviceTitle(service), disposition && resultName(disposition), agent && agentName(agent)]
     .filter(Boolean)
     .join(", ");
   return (
     <button type="button" aria-current={selected === session ? "true" : undefined} title={text} onClick={() => onOpen(record)}>
-      <WebIcon size="small" />
+      <ChannelIcon channel={channel} size="small" />
       <span class="cut">
         {isOpen(entry) && <b>{tContact("history.open")} </b>}
-        {text}
+        <ChannelBadge channel={channel} bare /> {text}
       </span>
       <When at={entry.at} />
     </button>

@@ -28,6 +28,7 @@ interface ComposerProps {
   /** Replaces the send button. */
   after?: ComponentChildren;
   focus?: boolean;
+  disabled?: boolean;
   /** The ids of a suggestion list that the composer's keys control, and of its active row. */
   list?: { id: string; row: string } | undefined;
 }
@@ -78,6 +79,7 @@ export function Composer(props: ComposerProps) {
         id={props.id}
         name={props.name ?? "text"}
         rows={1}
+        disabled={props.disabled}
         dir="auto"
         aria-label={props.label ?? t("write.label")}
         placeholder={props.hint ?? t("write.hint")}

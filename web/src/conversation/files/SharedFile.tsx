@@ -1,6 +1,7 @@
 /** A shared file: an inline picture, or a download card. */
 
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import type { FileNoticeEvent } from "../../api/index.ts";
 import { fullTime, isolate, size, t, time } from "../../i18n/index.ts";
@@ -22,9 +23,11 @@ interface SharedFileProps {
   author: string | undefined;
   /** Staff may delete anyone's file. */
   isStaff: boolean;
+  /** Shown below the file's name, such as a player. */
+  children?: ComponentChildren;
 }
 
-export function SharedFile({ event, model, isGone, whisper, author, isStaff }: SharedFileProps) {
+export function SharedFile({ event, model, isGone, whisper, author, isStaff, children }: SharedFileProps) {
   const { name, bytes, mime, seq, by, at } = event;
   const isMine = model.isMine(by);
   const failed = useSignal(false);
@@ -62,6 +65,7 @@ export function SharedFile({ event, model, isGone, whisper, author, isStaff }: S
             {model.files && <span class="unseen">{t("file.save")}</span>}
           </button>
         )}
+        {children}
         {failed.value && !isGone && <p class="trouble">{t("file.trouble")}</p>}
       </div>
       <span class="at">

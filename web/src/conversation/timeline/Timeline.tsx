@@ -3,8 +3,8 @@
  * its position, and renders only a few screens of a long conversation.
  */
 
-import { computed, useSignal } from "@preact/signals";
-import type { ComponentChildren } from "preact";
+import { computed, type ReadonlySignal, useSignal } from "@preact/signals";
+import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Event } from "../../api/index.ts";
 import { t } from "../../i18n/index.ts";
@@ -27,6 +27,10 @@ const NEAR_PX = 80;
 
 interface TimelineProps {
   model: ConversationModel;
+  /** The events to show, if they differ from the model's. */
+  events?: ReadonlySignal<readonly Event[]>;
+  /** Renders a row in place of `TimelineRow`. */
+  Row?: ComponentType<RowProps>;
   /** Describes events other than messages. Defaults to the customer's texts. */
   describe?: DescribeEvent;
   /** Labels internal messages: `whisperLabel` on staff pages. */
@@ -47,6 +51,8 @@ interface TimelineProps {
 
 export function Timeline({
   model,
+  events = model.events,
+  Row = TimelineRow,
   describe = tellCustomer,
   whisper,
   author,
@@ -66,10 +72,10 @@ export function Timeline({
     () =>
       computed(() => {
         model.parties.value;
-        const events = isCustomer ? withoutRetracted(model.events.value) : model.events.value;
-        return rows(events, { model, describe: (event) => describe(event, model), unread });
+        const visible = isCustomer ? withoutRetracted(events.value) : events.value;
+        return rows(visible, { model, describe: (event) => describe(event, model), unread });
       }),
-    [model, describe, unread, isCustomer],
+    [model, events, describe, unread, isCustomer],
   );
   const list = all.value.slice(-shown.value);
   const hasMore = list.length < all.value.length;
@@ -123,7 +129,7 @@ export function Timeline({
         )}
         <div class="log" id={id} role="log" aria-label={t("talk.messages")} aria-relevant="additions">
           {list.map((row) => (
-            <TimelineRow
+            <Row
               key={row.key}
               row={row}
               model={model}
@@ -140,11 +146,11 @@ export function Timeline({
   );
 }
 
-type RowProps = { row: Row; model: ConversationModel } & {
+export type RowProps = { row: Row; model: ConversationModel } & {
   [Key in "whisper" | "author" | "original" | "customer"]: TimelineProps[Key];
 };
 
-function TimelineRow({ row, model, whisper, author, original, customer }: RowProps) {
+export function TimelineRow({ row, model, whisper, author, original, customer }: RowProps) {
   switch (row.kind) {
     case "day":
       return <Day at={row.at} />;

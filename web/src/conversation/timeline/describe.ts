@@ -1,6 +1,6 @@
 /** The timeline's one-line texts for events other than messages. */
 
-import type { CenterEvent, CloseReason, Event, IgnoredEvent, Party } from "../../api/index.ts";
+import type { CenterEvent, CloseReason, Event, IgnoredEvent, MessagingEvent, Party } from "../../api/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import type { ConversationModel } from "../model.ts";
 
@@ -47,7 +47,16 @@ export const describeForCustomer: DescribeEvent = (event, model) => {
       return null;
     default:
       // These have their own rows, or no line for customers.
-      event.type satisfies IgnoredEvent | StaffEvent | CenterEvent | "created" | "message" | "note" | "flow" | "file_gone";
+      event.type satisfies
+        | IgnoredEvent
+        | StaffEvent
+        | CenterEvent
+        | MessagingEvent
+        | "created"
+        | "message"
+        | "note"
+        | "flow"
+        | "file_gone";
       return null;
   }
 };

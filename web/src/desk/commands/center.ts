@@ -1,8 +1,9 @@
 /** Commands for consults, tags, parking and pulls. */
 
-import { availableTags, hasLevel3 } from "../../staff/choices.ts";
+import { startableChannels, tChannel } from "../../channels/index.ts";
+import { availableTags, choices, hasLevel3 } from "../../staff/choices.ts";
 import { toggleMenu } from "../../staff/parts/Menu.tsx";
-import { AddPersonIcon, ClockIcon, PersonIcon, TagIcon, TrayIcon } from "../../ui/index.tsx";
+import { AddPersonIcon, BubbleIcon, ClockIcon, PersonIcon, TagIcon, TrayIcon } from "../../ui/index.tsx";
 import { colleagueActions } from "../collaboration/Consults.tsx";
 import { customerName, tDesk } from "../i18n.ts";
 import { pullable } from "../list/PullQueues.tsx";
@@ -40,4 +41,11 @@ export function takeCommands(desk: Desk): Command[] {
       run: () => void desk.pull(session),
     });
   return [...parked.map(take("workbin.resumeWhom", TrayIcon)), ...pullable(desk).map(take("pull.takeWhom", ClockIcon))];
+}
+
+/** Writes to a new address, if a channel can. */
+export function newMessageCommands(desk: Desk): Command[] {
+  const recipient = { name: "", identifiers: [] };
+  if (!hasLevel3() || startableChannels(choices.value?.channels, recipient).length === 0) return [];
+  return [{ group: "others", label: tChannel("new.title"), icon: BubbleIcon, run: () => (desk.newMessage.value = recipient) }];
 }

@@ -25,7 +25,7 @@ import { TRANSFER } from "../sheet/Transfer.tsx";
 import { FINISH } from "../side/Finish.tsx";
 import type { Desk } from "../state/desk.ts";
 import { isServing as serves } from "../state/facts.ts";
-import { centerCommands, takeCommands } from "./center.ts";
+import { centerCommands, newMessageCommands, takeCommands } from "./center.ts";
 import type { KeyName } from "./keys.ts";
 
 export interface Command {
@@ -50,7 +50,7 @@ export const writeOn = (): void => document.getElementById("write")?.focus();
 
 /** What makes sense just now, in the order of the palette. */
 export function commands(desk: Desk, page: Page): Command[] {
-  return [...here(desk, page), ...self(desk, page), ...others(desk), ...takeCommands(desk)];
+  return [...here(desk, page), ...self(desk, page), ...others(desk), ...newMessageCommands(desk), ...takeCommands(desk)];
 }
 
 function here(desk: Desk, page: Page): Command[] {

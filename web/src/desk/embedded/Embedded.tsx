@@ -6,6 +6,7 @@ import { AsOf } from "../../staff/Frame.tsx";
 import { isCurrent, keepTime } from "../../staff/time.ts";
 import { tDesk } from "../i18n.ts";
 import { Offer } from "../list/Offer.tsx";
+import { NewMessage } from "../sheet/NewMessage.tsx";
 import { Sheet } from "../sheet/Sheet.tsx";
 import { Trouble } from "../sheet/Trouble.tsx";
 import { Side } from "../side/Side.tsx";
@@ -30,7 +31,7 @@ export function Embedded({ desk, session }: { desk: Desk; session: string }) {
         {conversation && !offer ? (
           <div class="panel" data-phase={conversation.facts.value.phase} data-session={session}>
             <Sheet desk={desk} one={conversation} onPerson={() => (isPanelOpen.value = !isPanelOpen.value)} />
-            <Side one={conversation} isOpen={isPanelOpen.value} onClose={() => (isPanelOpen.value = false)} />
+            <Side desk={desk} one={conversation} isOpen={isPanelOpen.value} onClose={() => (isPanelOpen.value = false)} />
           </div>
         ) : (
           <section class="sheet wide" aria-label={tDesk("empty.title")}>
@@ -47,6 +48,7 @@ export function Embedded({ desk, session }: { desk: Desk; session: string }) {
         )}
         <Trouble desk={desk} />
       </main>
+      <NewMessage desk={desk} />
       <footer class={`status ${isCurrent.value ? "" : "lost"}`}>
         <h1 class="unseen">Holdfast</h1>
         <span class="grow" />

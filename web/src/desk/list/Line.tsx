@@ -1,10 +1,10 @@
 /** One conversation in the list: two lines while its customer waits, one when it was answered. */
 
 import { useMemo } from "preact/hooks";
+import { ChannelBadge, ChannelIcon } from "../../channels/index.ts";
 import { withoutMarkup } from "../../conversation/index.ts";
 import { day, daysBetween, duration, time } from "../../i18n/index.ts";
 import { now, secondsSince } from "../../staff/index.ts";
-import { WebIcon } from "../../ui/index.tsx";
 import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { isOverdue } from "../state/facts.ts";
@@ -21,7 +21,7 @@ interface LineProps {
 }
 
 export function Line({ one, isHere, brief, onOpen }: LineProps) {
-  const { nick, last, since, phase, customer, invitedAs } = one.facts.value;
+  const { nick, last, since, phase, customer, invitedAs, channel } = one.facts.value;
   const { value: unread } = one.unread;
   const name = customerName(nick);
   const isWriting = one.model.typists.value.has(customer);
@@ -48,7 +48,7 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
         style={{ "--t": isLate ? 1 : wait / GOAL }}
         onClick={() => onOpen(one.session)}
       >
-        <WebIcon />
+        <ChannelIcon channel={channel} />
         <span class="name">
           <b class="cut" dir="auto">
             {name}
@@ -59,6 +59,7 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
               <span class="unseen"> {tDesk("line.unread", { count: unread })}</span>
             </span>
           )}
+          <ChannelBadge channel={channel} bare />
           {isLate && <span class="overdue">{tDesk("line.overdue")}</span>}
           {invitedAs && <span class={`invited ${invitedAs}`}>{tDesk(`invite.${invitedAs}`)}</span>}
           {brief && text}

@@ -1,6 +1,7 @@
 /** Somebody who is offered: who, what, since when, and how long the offer stands. The first one rings, the others take one line each. */
 
 import type { OfferDetails } from "../../api/index.ts";
+import { ChannelBadge } from "../../channels/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now, secondsSince } from "../../staff/index.ts";
@@ -24,7 +25,7 @@ export function offerTitle({ mode, from, nick }: OfferDetails, key: "title.offer
 }
 
 export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
-  const { nick, service, queue, since, afterwards, agents = [], deadline, heard, mode, reasons } = offer;
+  const { nick, service, queue, since, afterwards, agents = [], deadline, heard, mode, reasons, channel } = offer;
   const first = offer.note || offer.summary || offer.first;
   const end = Date.parse(deadline);
   const left = Math.max(0, Math.ceil((end - now.value) / 1000));
@@ -44,6 +45,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
         <b class="cut grow" dir="auto" title={[where.join(", "), first].filter(Boolean).join("\n")}>
           {mode ? `${tDesk(`invite.${mode}`)}: ${name}` : name}
         </b>
+        <ChannelBadge channel={channel} bare />
         {seconds}
         <Button small aria-label={tDesk("offer.acceptWhom", { name })} onClick={onAccept}>
           {tDesk("offer.accept")}
@@ -59,7 +61,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
         <div class="grow">
           <b dir="auto">{name}</b>
           <p class="row small-text soft">
-            <WebIcon size="small" />
+            {channel ? <ChannelBadge channel={channel} /> : <WebIcon size="small" />}
             <span class="cut">{where.join(", ")}</span>
           </p>
         </div>

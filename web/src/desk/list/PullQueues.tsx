@@ -1,6 +1,7 @@
 /** The customers who wait in queues from which agents may take conversations themselves. */
 
 import type { WaitingRow } from "../../api/index.ts";
+import { ChannelBadge } from "../../channels/index.ts";
 import { duration } from "../../i18n/index.ts";
 import { choices, queueTitle } from "../../staff/choices.ts";
 import { secondsSince } from "../../staff/index.ts";
@@ -43,7 +44,7 @@ export function PullQueues({ desk }: { desk: Desk }) {
   );
 }
 
-function Waiting({ desk, row: { session, nick, since, overdue } }: { desk: Desk; row: WaitingRow }) {
+function Waiting({ desk, row: { session, nick, since, overdue, channel } }: { desk: Desk; row: WaitingRow }) {
   const name = customerName(nick);
   return (
     <li class="takeable">
@@ -53,6 +54,7 @@ function Waiting({ desk, row: { session, nick, since, overdue } }: { desk: Desk;
           <b class="cut" dir="auto">
             {name}
           </b>
+          <ChannelBadge channel={channel} bare />
           {overdue && <span class="overdue">{tDesk("line.overdue")}</span>}
         </span>
         <span class="time">{duration(secondsSince(since))}</span>

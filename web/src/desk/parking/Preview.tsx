@@ -1,6 +1,7 @@
 /** A parked conversation, which can be read without resuming it. */
 
 import type { WorkbinItem } from "../../api/index.ts";
+import { ChannelBadge } from "../../channels/index.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { serviceTitle } from "../../staff/choices.ts";
 import { Button } from "../../ui/index.tsx";
@@ -19,6 +20,7 @@ export function Preview({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
         <h2 class="cut" dir="auto">
           {name}
         </h2>
+        <ChannelBadge channel={head.channel} />
         <span class="soft cut grow">{serviceTitle(service)}</span>
       </header>
       <Transcript key={head.last_activity} session={session} />

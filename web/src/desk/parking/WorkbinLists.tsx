@@ -1,6 +1,7 @@
 /** The parked conversations below the active ones, one list for each workbin. */
 
 import type { WorkbinItem } from "../../api/index.ts";
+import { ChannelBadge } from "../../channels/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
 import { workbins, workbinTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
@@ -63,7 +64,7 @@ function Workbin({ desk, listing }: { desk: Desk; listing: Listing }) {
 }
 
 function Entry({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
-  const { session, nick, due, unread } = entry;
+  const { session, nick, due, unread, head } = entry;
   const name = customerName(nick);
   const isShown = desk.preview.value?.session === session;
   return (
@@ -80,6 +81,7 @@ function Entry({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
             {name}
           </b>
           {unread && <span class="count">{tDesk("workbin.unread")}</span>}
+          <ChannelBadge channel={head.channel} bare />
         </span>
         <span class="time">{dayAndTime(due, now.value)}</span>
       </button>

@@ -1,7 +1,8 @@
 /** The list above the composer, and beside it how the customer will see the chosen one. */
 
 import { useEffect, useRef } from "preact/hooks";
-import type { StandardResponse } from "../../api/index.ts";
+import type { SessionChannel, StandardResponse } from "../../api/index.ts";
+import { FallbackPreview, fallbackOf } from "../../channels/index.ts";
 import { ContentView, introText, Text } from "../../conversation/index.ts";
 import { tDesk } from "../i18n.ts";
 import { FileName } from "./Attached.tsx";
@@ -14,10 +15,12 @@ export const RESPONSES = "responses";
 interface ResponsesProps {
   finder: Finder;
   customer: string;
+  /** Null for a web chat. */
+  channel: SessionChannel | null;
   onTake: () => void;
 }
 
-export function Responses({ finder, customer, onTake }: ResponsesProps) {
+export function Responses({ finder, customer, channel, onTake }: ResponsesProps) {
   const list = useRef<HTMLDivElement>(null);
   const found = finder.found.value;
   const at = finder.at.value;
@@ -51,22 +54,30 @@ export function Responses({ finder, customer, onTake }: ResponsesProps) {
         ))}
         {!found.length && <p class="soft">{tDesk("responses.none")}</p>}
       </div>
-      {chosen && <Preview one={chosen} customer={customer} />}
+      {chosen && <Preview one={chosen} customer={customer} channel={channel} />}
     </div>
   );
 }
 
-function Preview({ one: { text, content, file }, customer }: { one: StandardResponse; customer: string }) {
+function Preview({
+  one: { text, content, file },
+  customer,
+  channel,
+}: { one: StandardResponse } & Pick<ResponsesProps, "customer" | "channel">) {
+  const isReplaced = channel?.capabilities && fallbackOf(text, content, channel.capabilities);
   return (
     <div class="preview">
       <p class="small-text soft">{tDesk("responses.seen", { name: customer })}</p>
-      <div class="message mine last">
-        <div class="what">
-          <Text text={content ? introText(text, content) : text} markdown />
-          {content && <ContentView content={content} />}
-          {file && <FileName name={file} />}
+      {!isReplaced && (
+        <div class="message mine last">
+          <div class="what">
+            <Text text={content ? introText(text, content) : text} markdown={!channel} />
+            {content && <ContentView content={content} />}
+            {file && <FileName name={file} />}
+          </div>
         </div>
-      </div>
+      )}
+      {channel && <FallbackPreview channel={channel} text={text} content={content} hasFile={!!file} />}
       <p class="small-text soft how">
         <kbd>↑</kbd> <kbd>↓</kbd> {tDesk("commands.choose")} <kbd>Enter</kbd> {tDesk("responses.take")}
       </p>

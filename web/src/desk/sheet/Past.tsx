@@ -3,12 +3,11 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
-import { type ConversationModel, Timeline } from "../../conversation/index.ts";
-import { whisperLabel } from "../../conversation/staff.ts";
+import { StaffTimeline } from "../../channels/index.ts";
+import type { ConversationModel } from "../../conversation/index.ts";
 import { day } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { serviceTitle } from "../../staff/choices.ts";
-import { authorOf } from "../../staff/describe.ts";
 import { readRecord } from "../../staff/record.ts";
 import { Problem } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
@@ -41,12 +40,7 @@ export function Transcript({ session, through }: { session: string; through?: st
     return () => model.peek()?.dispose();
   }, [session]);
   return model.value ? (
-    <Timeline
-      model={model.value}
-      describe={describeOnDesk}
-      author={authorOf}
-      whisper={(row, of) => whisperLabel(row.event, of)}
-    />
+    <StaffTimeline model={model.value} describe={describeOnDesk} />
   ) : (
     <p class="roll waits" role="status">
       {trouble.value || tDesk("past.loads")}

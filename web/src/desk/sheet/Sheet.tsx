@@ -1,12 +1,11 @@
 /** The open conversation: what was said, what is on its way, and where the next word is written. */
 
 import type { ProblemDetails } from "../../api/index.ts";
-import { Pending, Timeline, TypingIndicator, Uploads } from "../../conversation/index.ts";
-import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
+import { ChannelBadge, describeMessageWrite, StaffTimeline, useSessionChannel } from "../../channels/index.ts";
+import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, duration, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { availableTags, hasLevel3, queueTitle, serviceTitle } from "../../staff/choices.ts";
-import { authorOf } from "../../staff/describe.ts";
 import { asOf, isCurrent, now } from "../../staff/index.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
 import type { OutboxEntry } from "../../transport/index.ts";
@@ -62,11 +61,23 @@ const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
 const explain = (problem: ProblemDetails, { frame }: OutboxEntry): string =>
   frame.op === "consult" || frame.op === "transfer" ? colleagueErrorText(problem) : staffErrorText(problem);
 
+function describeWrite(entry: OutboxEntry): string {
+  const key = WRITES[entry.frame.op];
+  return describeMessageWrite(entry) ?? (key ? tDesk(key) : entry.frame.op);
+}
+
 export const TAGS = "conversation-tags";
 
 export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
   const { model } = one;
-  const { nick, service, queue, phase, invitedAs, thread } = one.facts.value;
+  const { nick, service, queue, phase, invitedAs, thread, audience } = one.facts.value;
+  const channel = useSessionChannel(model);
+  const canWrite = phase === "open" && audience === "all";
+  const quote = (seq: number) => {
+    one.to.value = "all";
+    one.draft("quote").value = String(seq);
+    document.getElementById("write")?.focus();
+  };
   const name = customerName(nick);
   const serves = isServing(one.facts.value);
   const closeDialog = () => (one.dialog.value = null);
@@ -85,6 +96,7 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
         <h2 class="cut" dir="auto">
           {name}
         </h2>
+        <ChannelBadge channel={one.facts.value.channel} />
         <span class="soft cut grow">{where.join(", ")}</span>
         {serves && hasLevel3() && (
           <Button bare small icon={AddPersonIcon} title={tDesk("invite.long")} onClick={() => (one.dialog.value = "invite")}>
@@ -112,28 +124,27 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
       {one.past.value ? (
         <Past one={one} past={one.past.value} />
       ) : (
-        <Timeline
+        <StaffTimeline
           model={model}
           describe={describeOnDesk}
-          author={authorOf}
-          whisper={(row, of) => whisperLabel(row.event, of)}
-          original={originalNotice}
+          canWrite={canWrite}
+          onQuote={canWrite && channel?.capabilities?.quotes ? quote : undefined}
           unread={one.fresh.value}
         >
           <TypingIndicator model={model} />
           <Pending
             model={model}
             explain={explain}
-            describeWrite={({ frame }) => (WRITES[frame.op] ? tDesk(WRITES[frame.op] as "finish.go") : frame.op)}
+            describeWrite={describeWrite}
             onEdit={(text, entry) => one.writeAgain(text, entry)}
             actions={(entry) => <Again one={one} entry={entry} />}
           />
           <Uploads model={model} />
-        </Timeline>
+        </StaffTimeline>
       )}
       <Notices one={one} />
       {phase === "open" ? (
-        <Write desk={desk} one={one} name={name} />
+        <Write desk={desk} one={one} name={name} channel={channel} />
       ) : (
         <Done desk={desk} one={one} name={name} onFinish={onPerson} />
       )}

@@ -2,9 +2,19 @@
 
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { Attach, Composer } from "../../conversation/index.ts";
+import type { SessionChannel } from "../../api/index.ts";
+import {
+  ChannelNotice,
+  ChannelStatus,
+  FallbackPreview,
+  Quote,
+  TemplateDialog,
+  tChannel,
+  useObstacle,
+} from "../../channels/index.ts";
+import { Attach, Composer, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
-import { Button, EyeOffIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
+import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
 import { Attached, attached } from "../responses/Attached.tsx";
@@ -19,9 +29,11 @@ interface WriteProps {
   desk: Desk;
   one: Conversation;
   name: string;
+  /** Null for a web chat. */
+  channel: SessionChannel | null;
 }
 
-export function Write({ desk, one, name }: WriteProps) {
+export function Write({ desk, one, name, channel }: WriteProps) {
   const { audience } = one.facts.value;
   const isCoach = audience !== "all";
   const to: To = isCoach ? "staff" : one.to.value;
@@ -32,7 +44,12 @@ export function Write({ desk, one, name }: WriteProps) {
   const [shown, lines, file] = [one.draft("content"), one.draft("choices"), one.draft("file")];
   const { finder, take, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
   const found = finder.found.value;
-  const canPark = one.canPark && !isWhisper;
+  const quote = one.draft("quote");
+  const channelObstacle = useObstacle(channel);
+  const obstacle = isWhisper ? null : channelObstacle;
+  const onTemplate = channel?.templates.length && !isWhisper ? () => (one.dialog.value = "template") : undefined;
+  const content = isWhisper ? undefined : beside(shown.value, lines.value);
+  const canPark = one.canPark && !isWhisper && !obstacle;
   /** Set only while "Send and park" submits the form. */
   const parks = useRef(false);
   const sendAndPark = () => {
@@ -46,28 +63,35 @@ export function Write({ desk, one, name }: WriteProps) {
   }, [isCoach, text.value]);
   return (
     <div class="writes">
-      {found && <Responses finder={finder} customer={customer} onTake={() => void take()} />}
+      {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
+      {found && <Responses finder={finder} customer={customer} channel={channel} onTake={() => void take()} />}
       <Composer
         id="write"
         class={isWhisper ? "whispers" : ""}
         draft={text}
         onKey={(key) => {
           if (onKey(key)) return true;
+          if (obstacle && isSend(key)) {
+            key.preventDefault();
+            return true;
+          }
           if (!canPark || key.isComposing || commandOf(key)?.name !== "sendAndPark") return false;
           key.preventDefault();
           sendAndPark();
           return true;
         }}
         list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : undefined}
+        disabled={obstacle === "optedOut"}
         focus={desk.wantsToWrite}
         hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : t("write.hint")}
         onSend={(said) => {
           one.fresh.value = undefined;
-          const content = isWhisper ? undefined : beside(shown.value, lines.value);
-          const id = one.model.send(withChoices(said, content), { audience: to, ...(content ? { content } : {}) });
+          const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
+          const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...(content ? { content } : {}) });
           if (isWhisper) return;
           if (file.value) one.model.files?.addFromResponse(...attached(file.value));
           if (parks.current) one.parkAfter(id);
+          quote.value = "";
           file.value = "";
           shown.value = "";
           lines.value = "";
@@ -77,23 +101,37 @@ export function Write({ desk, one, name }: WriteProps) {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
         }}
         before={
-          <div class="row">
-            <fieldset class="switch">
-              <legend class="unseen">{tDesk("write.to")}</legend>
-              {!isCoach && <Way one={one} to="all" label={tDesk("write.toCustomer", { name: customer })} />}
-              <Way one={one} to="staff" label={tDesk("write.toColleagues")} isOnly={isCoach} />
-            </fieldset>
-            <span class="grow" />
-            {isWhisper && <span class="small-text soft cut">{tDesk("write.unseen", { name: customer })}</span>}
-          </div>
+          <>
+            <div class="row">
+              <fieldset class="switch">
+                <legend class="unseen">{tDesk("write.to")}</legend>
+                {!isCoach && <Way one={one} to="all" label={tDesk("write.toCustomer", { name: customer })} />}
+                <Way one={one} to="staff" label={tDesk("write.toColleagues")} isOnly={isCoach} />
+              </fieldset>
+              <span class="grow" />
+              {isWhisper && <span class="small-text soft cut">{tDesk("write.unseen", { name: customer })}</span>}
+            </div>
+            {quote.value && !isWhisper && (
+              <div class="row quoting">
+                <Quote model={one.model} seq={Number(quote.value)} />
+                <Button bare small icon={CloseIcon} iconLabel={tChannel("quote.drop")} onClick={() => (quote.value = "")} />
+              </div>
+            )}
+          </>
         }
         after={
           <>
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
+            {channel && !isWhisper && !obstacle && (
+              <>
+                <FallbackPreview channel={channel} text={text.value} content={content} hasFile={file.value !== ""} />
+                <ChannelStatus channel={channel} text={text.value} content={content} />
+              </>
+            )}
             <div class="row">
-              <Attach model={one.model} audience={to} low />
-              {!isWhisper && (
+              {!obstacle && <Attach model={one.model} audience={to} low />}
+              {!isWhisper && obstacle !== "optedOut" && (
                 <>
                   <Button
                     bare
@@ -116,21 +154,31 @@ export function Write({ desk, one, name }: WriteProps) {
                   />
                 </>
               )}
+              {onTemplate && !obstacle && (
+                <Button bare small icon={FileIcon} iconLabel={tChannel("template.title")} onClick={onTemplate} />
+              )}
               <span class="grow small-text soft cut key-hint">
-                {!isCoach && !canPark && tDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
+                {!isCoach && !canPark && !obstacle && tDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
               </span>
               {canPark && (
                 <Button bare small class="send-and-park" title={keyOf("sendAndPark")} onClick={sendAndPark}>
                   <span class="cut">{tDesk("park.send")}</span>
                 </Button>
               )}
-              <Button type="submit" primary small class="send">
+              <Button type="submit" primary small class="send" disabled={obstacle !== null}>
                 {isWhisper ? tDesk("write.whisper") : t("write.send")} <SendIcon mirror />
               </Button>
             </div>
           </>
         }
       />
+      {channel && one.dialog.value === "template" && (
+        <TemplateDialog
+          templates={channel.templates}
+          onSend={(filled) => one.model.thread.post({ op: "send", ...filled })}
+          onClose={() => (one.dialog.value = null)}
+        />
+      )}
     </div>
   );
 }

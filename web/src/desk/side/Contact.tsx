@@ -1,18 +1,22 @@
 /** The customer's contact, which replaces `Person` and `Earlier` where the server has contacts. */
 
+import { BlockControl, NewMessageButton } from "../../channels/index.ts";
 import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";
 import { shortDay } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
 import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
+import type { Desk } from "../state/desk.ts";
 import { Verification } from "./Person.tsx";
 
-export function Contact({ one }: { one: Conversation }) {
-  const { link, nick, unit, contact: attributes, data, phase } = one.facts.value;
+export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
+  const { link, nick, unit, contact: attributes, data, phase, channel, invitedAs, isClosed } = one.facts.value;
   const { session } = one;
   // A conversation without a link is its own contact.
   const contact = useContact(link?.contact_id ?? session, session, link?.seq);
   const previous = link?.previous;
+  const { value: profile } = contact.profile.data;
+  const recipient = { name: profile?.attributes["name"] ?? nick, identifiers: profile?.identifiers ?? [] };
   return (
     <ContactPanel
       contact={contact}
@@ -24,6 +28,14 @@ export function Contact({ one }: { one: Conversation }) {
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
       }}
       status={<Verification facts={one.facts.value} />}
+      actions={
+        <>
+          <NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />
+          {!invitedAs && (
+            <BlockControl session={session} name={customerName(nick)} isOnChannel={channel !== ""} revision={isClosed} />
+          )}
+        </>
+      }
       readOnly={phase === "done"}
       selected={one.past.value?.session}
       onOpen={(record) => (one.past.value = record)}

@@ -5,6 +5,7 @@ import { Button, CloseIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import { Park } from "../parking/Park.tsx";
 import type { Conversation } from "../state/conversation.ts";
+import type { Desk } from "../state/desk.ts";
 import { Contact } from "./Contact.tsx";
 import { Earlier } from "./Earlier.tsx";
 import { Finish } from "./Finish.tsx";
@@ -15,19 +16,20 @@ import { Person } from "./Person.tsx";
 import "./side.css";
 
 interface SideProps {
+  desk: Desk;
   one: Conversation;
   /** In a narrow window it lies over the conversation while this is true. */
   isOpen: boolean;
   onClose: () => void;
 }
 
-export function Side({ one, isOpen, onClose }: SideProps) {
+export function Side({ desk, one, isOpen, onClose }: SideProps) {
   const { phase, audience, invitedAs } = one.facts.value;
   return (
     <aside class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
       <Button bare small class="fold" icon={CloseIcon} iconLabel={tDesk("person.close")} onClick={onClose} />
       {hasLevel3() && phase !== "taking" ? (
-        <Contact one={one} />
+        <Contact desk={desk} one={one} />
       ) : (
         <>
           <Person one={one} />

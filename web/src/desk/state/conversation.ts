@@ -11,7 +11,7 @@ import { type Facts, follow, isServing, NOTHING } from "./facts.ts";
 /** Whom the composer speaks to. */
 export type To = "all" | "staff";
 
-type Draft = To | "choices" | "content" | "file" | "note" | "finish" | "result" | "transfer" | "invite" | "park";
+type Draft = To | "quote" | "choices" | "content" | "file" | "note" | "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
 export class Conversation {
@@ -25,7 +25,7 @@ export class Conversation {
   readonly fresh = signal<number | undefined>(undefined);
   /** An earlier conversation of the same person, which is read in place of this one. */
   readonly past = signal<RecordHead | null>(null);
-  readonly dialog = signal<"invite" | "park" | null>(null);
+  readonly dialog = signal<"invite" | "park" | "template" | null>(null);
   private readonly store: Store;
   private readonly seen = signal(0);
   private next: Facts = NOTHING;
@@ -65,6 +65,7 @@ export class Conversation {
     const draft = this.draft(this.to.value);
     draft.value = draft.value ? `${text}\n${draft.value}` : text;
     if (frame.content) this.draft("content").value = JSON.stringify(frame.content);
+    if (frame.reply_to) this.draft("quote").value = String(frame.reply_to);
   }
 
   /** Takes back what was refused of one kind: a better try follows. */
@@ -141,8 +142,9 @@ export class Conversation {
       const event = events[at];
       if (!event || event.seq <= seen) break;
       const isInConsult = consults.some(({ consult }) => consult < event.seq) && event.audience === "staff";
-      if (messageText(event) !== null && (event.by === customer || (isInConsult && !this.model.isMine(event.by))))
-        out.push(event.seq);
+      // A file from a channel counts once, when it is announced.
+      const isMessage = event.type === "attachment_pending" || (messageText(event) !== null && !("attachment" in event));
+      if (isMessage && (event.by === customer || (isInConsult && !this.model.isMine(event.by)))) out.push(event.seq);
     }
     return out;
   }

@@ -2,6 +2,7 @@
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import type { AgentState, Board, Frame, OfferDetails, WorkbinItem } from "../../api/index.ts";
+import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
@@ -43,6 +44,8 @@ export class Desk {
   readonly workbins = new Workbins();
   /** A parked conversation that is shown in place of the chosen one. */
   readonly preview = signal<WorkbinItem | null>(null);
+  /** The recipient in the "New message" dialog, while that is open. */
+  readonly newMessage = signal<Recipient | null>(null);
   /** Conversations whose pull is under way. */
   readonly pulling = signal<ReadonlySet<string>>(new Set());
   private since = Date.now();
@@ -135,14 +138,19 @@ export class Desk {
     this.pulling.value = new Set(this.pulling.value).add(session);
     try {
       await retryStaff("POST /v1/sessions/{session}/pull", { path: { session }, body: { id: uid() } });
-      this.open(session, true);
-      this.choose(session);
+      this.showAssigned(session);
     } catch (problem) {
       this.trouble.value = problemText(problem);
     } finally {
       this.pulling.value = new Set([...this.pulling.value].filter((other) => other !== session));
       this.workbins.refresh();
     }
+  }
+
+  /** Shows a conversation that the server has just assigned to the agent. */
+  showAssigned(session: string): void {
+    this.open(session, true);
+    this.choose(session);
   }
 
   /** The conversation that is `step` rows further down, or the nth one. */

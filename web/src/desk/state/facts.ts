@@ -1,6 +1,6 @@
 /** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
 
-import type { CenterEvent, Event, EventOf, IgnoredEvent, Party } from "../../api/index.ts";
+import type { CenterEvent, Event, EventOf, IgnoredEvent, MessagingEvent, Party } from "../../api/index.ts";
 import { resetsIdle } from "../../conversation/events.ts";
 import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
 
@@ -16,6 +16,8 @@ export interface Facts extends CenterFacts {
   /** Whether the chat is over: what is taken then is only wrapped up. */
   isClosed: boolean;
   service: string;
+  /** The messaging channel; empty for a web chat. */
+  channel: string;
   queue: string;
   unit: string;
   /** The first conversation of the thread, if this one continues another. */
@@ -35,7 +37,8 @@ export interface Facts extends CenterFacts {
   here: ReadonlyMap<number, Here>;
   /** Since when the customer waits for a word of ours. */
   since: string | null;
-  last: { text: string; at: string; by: number } | null;
+  /** The text is empty for an unsent message or a file without a name. */
+  last: { seq: number; text: string; at: string; by: number } | null;
   /** How far we have read, on whatever page. */
   read: number;
   notes: readonly EventOf<"note">[];
@@ -51,6 +54,7 @@ export const NOTHING: Facts = {
   phase: "taking",
   isClosed: false,
   service: "",
+  channel: "",
   queue: "",
   unit: "",
   thread: "",
@@ -81,8 +85,8 @@ export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && is
 export function follow(facts: Facts, event: Event, agent: string): Facts {
   switch (event.type) {
     case "created": {
-      const { service, contact = {}, data = {}, identity = "", unit = "", thread = "" } = event;
-      return { ...NOTHING, service, unit, thread, contact, data, identity, since: event.at };
+      const { service, channel = "", contact = {}, data = {}, identity = "", unit = "", thread = "" } = event;
+      return { ...NOTHING, service, channel, unit, thread, contact, data, identity, since: event.at };
     }
     case "joined":
       return joined(facts, event.party, agent);
@@ -95,6 +99,14 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
       return said(facts, event);
     case "notice":
       return noticed(facts, event);
+    case "attachment_pending":
+      return said(facts, { ...event, type: "message", text: event.name ?? "" });
+    case "message_edited":
+      return withLastText(facts, event.of, event.text);
+    case "message_deleted":
+      return withLastText(facts, event.of, "");
+    case "reaction":
+      return event.emoji ? { ...facts, last: { seq: event.seq, text: event.emoji, at: event.at, by: event.by ?? 0 } } : facts;
     case "data":
       return { ...facts, data: merged(facts.data, event.set, event.removed) };
     case "note":
@@ -129,13 +141,16 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "reply_deadline_missed":
       return center(facts, event, agent);
     default:
-      event.type satisfies IgnoredEvent | "flow" | "offered" | "transferred" | "file_gone";
+      event.type satisfies IgnoredEvent | MessagingEvent | "flow" | "offered" | "transferred" | "file_gone";
       return facts;
   }
 }
 
 const done = (facts: Facts, at: string): Facts =>
   facts.phase === "done" ? facts : { ...facts, phase: "done", since: null, closesAt: null, doneAt: at };
+
+const withLastText = (facts: Facts, seq: number | undefined, text: string): Facts =>
+  facts.last && facts.last.seq === seq ? { ...facts, last: { ...facts.last, text } } : facts;
 
 function assigned(facts: Facts, event: EventOf<"assigned">, agent: string): Facts {
   const next = { ...facts, assigned: event.agent };
@@ -172,22 +187,25 @@ function said(facts: Facts, event: EventOf<"message">): Facts {
   if (facts.invitedAs !== "consult") return next;
   // A consultant owes a reply to colleagues, not to the customer.
   if (event.audience !== "staff") return { ...next, since: facts.since };
-  const { by = 0, text, at } = event;
-  return { ...next, last: { text, at, by }, since: by === facts.me ? null : (facts.since ?? at) };
+  const { seq, by = 0, text, at } = event;
+  return { ...next, last: { seq, text, at, by }, since: by === facts.me ? null : (facts.since ?? at) };
 }
 
-function saidToCustomer(facts: Facts, { by = 0, text, at, audience }: EventOf<"message">): Facts {
+function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, external }: EventOf<"message">): Facts {
   if (audience !== undefined && audience !== "all") return facts;
   const who = facts.here.get(by);
-  const next = { ...facts, closesAt: null, last: { text, at, by } };
+  const next = { ...facts, closesAt: null, last: { seq, text, at, by } };
   if (by === facts.customer && by) return { ...next, since: facts.since ?? at };
   // What a flow or a bot says answers nobody who waits for a person.
-  return who?.role === "agent" || who?.role === "supervisor" ? { ...next, since: null, overdue: null } : facts;
+  return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, since: null, overdue: null } : facts;
 }
 
 function noticed(facts: Facts, event: EventOf<"notice">): Facts {
   const { by = 0 } = event;
   if (event.kind === "read") return by === facts.me && by ? { ...facts, read: Math.max(facts.read, event.read) } : facts;
+  // The customer's wait began with the pending attachment.
+  if (event.kind === "file" && event.attachment)
+    return facts.last?.text ? facts : withLastText(facts, event.attachment, event.name);
   if (event.kind === "file") return said(facts, { ...event, type: "message", text: event.name });
   if (event.kind !== "nick") return resetsIdle(event) ? { ...facts, closesAt: null } : facts;
   const { nick } = event;

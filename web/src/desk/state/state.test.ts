@@ -69,7 +69,7 @@ describe("the list", () => {
       ...NOTHING,
       phase: "open" as const,
       since: since === null ? null : at(since),
-      last: { text: "", at: at(last), by: 1 },
+      last: { seq: 1, text: "", at: at(last), by: 1 },
     },
   });
 

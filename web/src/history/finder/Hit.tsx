@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
+import { ChannelBadge } from "../../channels/index.ts";
 import { day, daysBetween, fullTime, time } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
@@ -54,7 +55,9 @@ export function Hit({ head }: { head: RecordHead }) {
         <span class="opening cut" dir="auto">
           {opening.value?.text}
         </span>
-        <span class="cut">{[place, agents.map(agentName).join(", ")].filter(Boolean).join(", ")}</span>
+        <span class="cut">
+          <ChannelBadge channel={head.channel} /> {[place, agents.map(agentName).join(", ")].filter(Boolean).join(", ")}
+        </span>
         <span class="end" dir="auto">
           {end || tHistory("finds.messages", { count: messages })}
         </span>

@@ -3,12 +3,11 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
-import { type ConversationModel, Timeline } from "../../conversation/index.ts";
-import { whisperLabel } from "../../conversation/staff.ts";
+import { ChannelBadge, StaffTimeline } from "../../channels/index.ts";
+import type { ConversationModel } from "../../conversation/index.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
 import { agentName, hasLevel3, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
-import { authorOf, describeWithNames } from "../../staff/describe.ts";
 import { callStaff, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { readRecord } from "../../staff/record.ts";
@@ -84,8 +83,9 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
         <h2 class="cut" dir="auto">
           {name}
         </h2>
+        <ChannelBadge channel={head.channel} />
         <span class="soft cut grow">{[place, day(started), time(started)].join(", ")}</span>
-        {hasLevel3() && isSupervisor.value && <ContactButton id={head.contact_id} name={name} />}
+        {hasLevel3() && isSupervisor.value && <ContactButton head={head} name={name} />}
         <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
           {(["json", "xml"] as const).map((kind) => (
             <Button key={kind} bare onClick={() => void saveTranscript(session, kind).catch(onAgain)}>
@@ -103,7 +103,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
           </Button>
         </p>
       )}
-      <Timeline model={model} describe={describeWithNames} author={authorOf} whisper={(row, of) => whisperLabel(row.event, of)} />
+      <StaffTimeline model={model} />
     </>
   );
 }

@@ -95,6 +95,17 @@ const de: StaffTexts = {
   "refused.notMerged": "Diese Kontakte sind nicht mehr zusammengeführt.",
   "refused.versionConflict":
     "Der Kontakt wurde inzwischen geändert. Speichern Sie erneut, um Ihre Änderungen auf den neuen Stand anzuwenden.",
+  "refused.replyWindowClosed":
+    "Das Antwortfenster ist geschlossen. Senden Sie eine Vorlage oder warten Sie, bis der Kunde schreibt.",
+  "refused.optedOut": "Der Kunde hat Nachrichten auf diesem Kanal abbestellt.",
+  "refused.noChannel": "Dieser Kanal ist nicht mehr eingerichtet.",
+  "refused.noTemplate": "Diese Vorlage ist nicht mehr eingerichtet.",
+  "refused.noMessage": "Diese Nachricht ist nicht mehr verfügbar.",
+  "refused.notFailed": "Diese Nachricht wurde bereits erneut gesendet.",
+  "refused.alreadySent": "Eine Nachricht an einen Kanal kann nicht zurückgezogen werden.",
+  "refused.retractExpired": "Diese Nachricht kann nicht mehr zurückgezogen werden.",
+  "refused.noIdentifier":
+    "Dieser Besucher kann nicht gesperrt werden, weil er weder E-Mail-Adresse noch Telefon- oder Kundennummer angegeben hat.",
   "refused.levelTooLow": "Diese Funktion ist auf dem Server nicht aktiviert.",
 };
 

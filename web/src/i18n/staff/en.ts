@@ -92,6 +92,15 @@ const en = {
   "refused.sameContact": "These are already the same contact.",
   "refused.notMerged": "These contacts are no longer merged.",
   "refused.versionConflict": "The contact was changed in the meantime. Save again to apply your changes to the new version.",
+  "refused.replyWindowClosed": "The reply window is closed. Send a template, or wait until the customer writes.",
+  "refused.optedOut": "The customer has opted out of messages on this channel.",
+  "refused.noChannel": "This channel is no longer configured.",
+  "refused.noTemplate": "This template is no longer configured.",
+  "refused.noMessage": "This message is no longer available.",
+  "refused.notFailed": "This message has already been sent again.",
+  "refused.alreadySent": "A message to a channel cannot be retracted.",
+  "refused.retractExpired": "It is too late to retract this message.",
+  "refused.noIdentifier": "This visitor cannot be blocked, because they gave no email address, phone number or customer number.",
   "refused.levelTooLow": "This feature is not enabled on the server.",
 };
 

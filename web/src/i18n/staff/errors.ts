@@ -29,6 +29,15 @@ const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   same_contact: "refused.sameContact",
   not_merged: "refused.notMerged",
   version_conflict: "refused.versionConflict",
+  reply_window_closed: "refused.replyWindowClosed",
+  opted_out: "refused.optedOut",
+  no_channel: "refused.noChannel",
+  no_template: "refused.noTemplate",
+  no_message: "refused.noMessage",
+  not_failed: "refused.notFailed",
+  already_sent: "refused.alreadySent",
+  retract_expired: "refused.retractExpired",
+  no_identifier: "refused.noIdentifier",
   level_too_low: "refused.levelTooLow",
 };
 

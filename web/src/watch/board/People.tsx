@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { Board } from "../../api/index.ts";
+import { ChannelBadge } from "../../channels/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
@@ -156,7 +157,7 @@ function Row({ row, gone, supervisor }: { row: Person; gone: boolean; supervisor
       </th>
       <td class="middle">
         <span class="calm cut soft" dir="auto">
-          {serviceTitle(service)}
+          <ChannelBadge channel={row.channel} /> {serviceTitle(service)}
         </span>
         {!gone && <Acts row={row} name={name} supervisor={supervisor} />}
       </td>

@@ -1,11 +1,10 @@
 /** One monitored conversation: its timeline, the customer's wait for a reply, and the monitoring mode. */
 
-import { Pending, Timeline, TypingIndicator } from "../../conversation/index.ts";
-import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
+import { ChannelBadge, describeMessageWrite, StaffTimeline } from "../../channels/index.ts";
+import { Pending, TypingIndicator } from "../../conversation/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
-import { authorOf, describeWithNames } from "../../staff/describe.ts";
 import { way } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, CloseIcon, MoreIcon } from "../../ui/index.tsx";
@@ -35,6 +34,7 @@ export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor
         <h3 class="cut" dir="auto">
           {isLoading ? tWatch("seat.loads") : name}
         </h3>
+        <ChannelBadge channel={summary.channel} />
         <span class="soft cut grow small-text">
           {[place, summary.agent && tWatch("people.with", { agent: isolate(agentName(summary.agent)) })]
             .filter(Boolean)
@@ -48,24 +48,18 @@ export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor
         {!summary.isClosed && !isLoading && <ActionMenu chat={chat} name={name} supervisor={supervisor} />}
         <Button bare small iconLabel={tWatch("seat.leave")} icon={CloseIcon} onClick={() => supervisor.leave(chat)} />
       </header>
-      <Timeline
-        model={model}
-        describe={describeWithNames}
-        author={authorOf}
-        whisper={(row, of) => whisperLabel(row.event, of)}
-        original={originalNotice}
-      >
+      <StaffTimeline model={model} canWrite={summary.mode === "open" && !summary.isClosed}>
         <TypingIndicator model={model} />
         <Pending
           model={model}
           explain={staffErrorText}
-          describeWrite={({ frame }) => tWatch(WRITES[frame.op] ?? "seat.more")}
+          describeWrite={(entry) => describeMessageWrite(entry) ?? tWatch(WRITES[entry.frame.op] ?? "seat.more")}
           onEdit={(text, { frame }) => {
             const draft = chat.draft(frame.audience === "staff" ? "staff" : "all");
             draft.value = draft.value ? `${text}\n${draft.value}` : text;
           }}
         />
-      </Timeline>
+      </StaffTimeline>
       {summary.isClosed ? (
         <p class="under">{tWatch("seat.over")}</p>
       ) : (

@@ -1,6 +1,6 @@
 /** Derives the state of a monitored conversation from its events. Pure. */
 
-import type { CenterEvent, Event, IgnoredEvent } from "../../api/index.ts";
+import type { CenterEvent, Event, IgnoredEvent, MessagingEvent } from "../../api/index.ts";
 
 /** How the supervisor takes part: not at all, silently, as a coach hidden from the customer, or openly. */
 export type Mode = "none" | "unseen" | "coach" | "open";
@@ -9,6 +9,8 @@ export interface Summary {
   nick: string;
   customer: number;
   service: string;
+  /** The messaging channel; empty for a web chat. */
+  channel: string;
   queue: string;
   /** The assigned agent. */
   agent: string;
@@ -26,6 +28,7 @@ export const EMPTY_SUMMARY: Summary = {
   nick: "",
   customer: 0,
   service: "",
+  channel: "",
   queue: "",
   agent: "",
   mode: "none",
@@ -45,7 +48,7 @@ const MODES: Record<string, Mode> = { all: "open", staff: "coach", supervisors: 
 export function summarize(summary: Summary, event: Event, me: string): Summary {
   switch (event.type) {
     case "created":
-      return { ...summary, service: event.service };
+      return { ...summary, service: event.service, channel: event.channel ?? "" };
     case "joined": {
       const { party, role, nick = "", agent, audience = "all" } = event.party;
       if (role === "customer") return { ...summary, nick, customer: party };
@@ -53,9 +56,10 @@ export function summarize(summary: Summary, event: Event, me: string): Summary {
     }
     case "left":
       return event.party === summary.ownParty ? { ...summary, ownParty: 0, mode: "none" } : summary;
+    case "attachment_pending":
     case "message":
       if (event.by === summary.customer && event.by) return { ...summary, waitingSince: summary.waitingSince || event.at };
-      return event.audience === "all" && event.by !== undefined ? { ...summary, waitingSince: "" } : summary;
+      return event.audience === "all" && (event.by !== undefined || event.external) ? { ...summary, waitingSince: "" } : summary;
     case "notice":
       return event.kind === "nick" && event.by === summary.customer ? { ...summary, nick: event.nick ?? summary.nick } : summary;
     case "queued":
@@ -69,7 +73,7 @@ export function summarize(summary: Summary, event: Event, me: string): Summary {
     case "stopped":
       return { ...summary, isClosed: true, isOver: true, mode: "none", waitingSince: "" };
     default:
-      event.type satisfies IgnoredEvent | CenterEvent | Unrelated;
+      event.type satisfies IgnoredEvent | CenterEvent | MessagingEvent | Unrelated;
       return summary;
   }
 }

@@ -1,0 +1,21 @@
+/** The channels on which staff can write to a person first, and the address on each. Pure. */
+
+import type { ChannelChoice, ContactIdentifier } from "../../api/index.ts";
+
+export interface Recipient {
+  name: string;
+  identifiers: readonly ContactIdentifier[];
+}
+
+const knownAddress = ({ channel }: ChannelChoice, { identifiers }: Recipient): string | undefined =>
+  identifiers.find(({ kind, scope }) => kind === "channel" && scope === channel)?.value;
+
+/** Those that accept any address, and those on which the person has written before. */
+export const startableChannels = (all: readonly ChannelChoice[] = [], recipient: Recipient): ChannelChoice[] =>
+  all.filter((channel) => channel.can_start || knownAddress(channel, recipient));
+
+/** The person's address on the channel, or else their phone number, preferably a verified one. */
+export function addressOn(channel: ChannelChoice, recipient: Recipient): string {
+  const phones = recipient.identifiers.filter(({ kind }) => kind === "phone");
+  return knownAddress(channel, recipient) ?? (phones.find(({ verified }) => verified) ?? phones[0])?.value ?? "";
+}

@@ -1,0 +1,13 @@
+/** Messaging channels, blocking and retraction on the staff pages. The customer's page imports none of it. */
+
+export { ChannelBadge, ChannelIcon } from "./Badge.tsx";
+export { fallbackOf } from "./composer/fallback.ts";
+export { ChannelNotice, ChannelStatus, FallbackPreview } from "./composer/Hints.tsx";
+export { TemplateDialog } from "./composer/Templates.tsx";
+export { BlockControl } from "./contact/Block.tsx";
+export { NewMessageButton, NewMessageDialog } from "./contact/NewMessage.tsx";
+export { type Recipient, startableChannels } from "./contact/recipient.ts";
+export { tChannel } from "./i18n.ts";
+export { useObstacle, useSessionChannel } from "./session.ts";
+export { Quote } from "./timeline/Quote.tsx";
+export { describeMessageWrite, StaffTimeline } from "./timeline/StaffTimeline.tsx";

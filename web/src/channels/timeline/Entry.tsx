@@ -1,0 +1,177 @@
+/** A row of the staff timeline: the message or file, its quote above, and its reactions and status below. */
+
+import { useSignal } from "@preact/signals";
+import { createContext } from "preact";
+import { useContext, useEffect } from "preact/hooks";
+import type { Event, FileNoticeEvent } from "../../api/index.ts";
+import { SharedFile } from "../../conversation/files/SharedFile.tsx";
+import type { ConversationModel } from "../../conversation/index.ts";
+import { whisperLabel } from "../../conversation/staff.ts";
+import { type RowProps, TimelineRow } from "../../conversation/timeline/Timeline.tsx";
+import { fullTime, time } from "../../i18n/index.ts";
+import { displayTitle } from "../../i18n/names.ts";
+import { serviceOf } from "../../staff/choices.ts";
+import { clock } from "../../transport/index.ts";
+import { Button, ReplyIcon } from "../../ui/index.tsx";
+import { tChannel } from "../i18n.ts";
+import type { Amendment } from "./amendments.ts";
+import { authorOrApp } from "./describe.ts";
+import { PendingFile, Player } from "./Files.tsx";
+import { Quote } from "./Quote.tsx";
+import { DeliveryStatus } from "./Status.tsx";
+import { viewOf } from "./view.ts";
+
+export interface EntryOptions {
+  /** Whether the user may write to the customer, and so resend and retract. */
+  canWrite?: boolean | undefined;
+  /** Quotes a message in the composer. Absent if the channel has no quotes. */
+  onQuote?: ((seq: number) => void) | undefined;
+  lacksReceipts?: boolean;
+}
+
+export const EntryContext = createContext<EntryOptions>({});
+
+export function Entry(props: RowProps) {
+  const { row, model } = props;
+  const options = useContext(EntryContext);
+  const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
+  if (!("event" in row) || (row.kind === "line" && !isPlaceholder)) return <TimelineRow {...props} />;
+  const { event } = row;
+  const { amendments, deliveries, channel } = viewOf(model).value;
+  const isUnsent = event.type === "message_deleted";
+  const amendment = (!isUnsent && amendments.get(event.seq)) || {};
+  const delivery = deliveries.get(event.seq);
+  const isCustomer = model.party(event.by)?.role === "customer" && !("external" in event && event.external);
+  const file = row.kind === "file" ? row.event : amendment.file;
+  const isOnChannel = channel !== "" && event.audience === "all";
+  const classes = [
+    "entry",
+    isCustomer ? "inbound" : "outbound",
+    isOnChannel && "on-channel",
+    amendment.isRetracted && "retracted",
+  ];
+  return (
+    <div class={classes.filter(Boolean).join(" ")} data-status={delivery?.status}>
+      {"reply_to" in event && event.reply_to !== undefined && <Quote model={model} seq={event.reply_to} />}
+      <div class="entry-row">
+        {file ? (
+          <StoredFile file={file} model={model} isGone={amendment.isGone === true} />
+        ) : row.kind === "line" ? (
+          <Placeholder event={event} model={model} amendment={amendment} />
+        ) : (
+          <TimelineRow {...props} />
+        )}
+        {options.onQuote && isOnChannel && !isUnsent && (
+          <Button
+            bare
+            small
+            class="entry-action"
+            icon={ReplyIcon}
+            iconLabel={tChannel("message.reply")}
+            onClick={() => options.onQuote?.(event.seq)}
+          />
+        )}
+        {options.canWrite && !channel && !amendment.isRetracted && event.type === "message" && model.isMine(event.by) && (
+          <Retract event={event} model={model} />
+        )}
+      </div>
+      <div class="entry-notes">
+        <Notes event={event} amendment={amendment} />
+        {delivery && (
+          <DeliveryStatus
+            delivery={delivery}
+            lacksReceipts={options.lacksReceipts === true}
+            onResend={options.canWrite ? () => request(model, "resend", event.seq) : undefined}
+          />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Queues the write once, in place of an earlier one that was rejected. */
+function request(model: ConversationModel, op: "resend" | "retract", seq: number): void {
+  const earlier = model.thread.outbox.find(({ frame }) => frame.op === op && frame.seq === seq);
+  if (earlier && earlier.state !== "refused") return;
+  if (earlier) model.withdraw(earlier);
+  model.thread.post({ op, seq });
+}
+
+function StoredFile({ file, model, isGone }: { file: FileNoticeEvent; model: ConversationModel; isGone: boolean }) {
+  return (
+    <SharedFile
+      event={file}
+      model={model}
+      isGone={isGone}
+      isStaff
+      author={authorOrApp(file, model)}
+      whisper={whisperLabel(file, model)}
+    >
+      {!isGone && file.mime.startsWith("audio/") && <Player model={model} seq={file.seq} name={file.name} />}
+    </SharedFile>
+  );
+}
+
+/** Stands in for an unsent message, or for a file that is not stored. */
+function Placeholder({ event, model, amendment }: { event: Event; model: ConversationModel; amendment: Amendment }) {
+  return (
+    <div class={`message placeholder last theirs ${model.party(event.by)?.role ?? "system"}`} data-seq={event.seq}>
+      <div class="what">
+        {event.type === "attachment_pending" ? (
+          <>
+            <p class="author">{authorOrApp(event, model)}</p>
+            <PendingFile event={event} failure={amendment.failure} />
+          </>
+        ) : (
+          <p class="text soft">{tChannel("message.unsent")}</p>
+        )}
+      </div>
+      <span class="at">
+        <time dateTime={event.at} title={fullTime(event.at)}>
+          {time(event.at)}
+        </time>
+      </span>
+    </div>
+  );
+}
+
+function Notes({ event, amendment: { reactions, isEdited, isRetracted } }: { event: Event; amendment: Amendment }) {
+  return (
+    <>
+      {[...(reactions ?? [])].map(([party, emoji]) => (
+        <span key={party} class="reaction">
+          <span class="unseen">{tChannel("message.reaction")} </span>
+          {emoji}
+        </span>
+      ))}
+      {isEdited && <span>{tChannel("message.edited")}</span>}
+      {isRetracted && <span>{tChannel("message.retracted")}</span>}
+      {event.type === "message" && event.template && (
+        <span>{tChannel("message.template", { name: displayTitle(event.template.key) })}</span>
+      )}
+    </>
+  );
+}
+
+/** A retraction cannot be undone, so it takes two clicks. The button disappears when its time is up. */
+function Retract({ event, model }: { event: Event; model: ConversationModel }) {
+  const isConfirming = useSignal(false);
+  const expired = useSignal(0);
+  const within = serviceOf(viewOf(model).peek().service)?.retract_within_s ?? 0;
+  const deadline = Date.parse(event.at) + within * 1000;
+  const left = within > 0 && expired.value !== deadline ? deadline - clock.now() : 0;
+  useEffect(() => {
+    const timer = left > 0 ? setTimeout(() => (expired.value = deadline), left) : undefined;
+    return () => clearTimeout(timer);
+  }, [deadline]);
+  if (left <= 0) return null;
+  const press = () => {
+    if (isConfirming.value) request(model, "retract", event.seq);
+    isConfirming.value = !isConfirming.value;
+  };
+  return (
+    <Button bare={!isConfirming.value} small class="entry-action" onClick={press} onBlur={() => (isConfirming.value = false)}>
+      {tChannel(isConfirming.value ? "message.retractSure" : "message.retract")}
+    </Button>
+  );
+}

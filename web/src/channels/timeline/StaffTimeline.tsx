@@ -1,0 +1,62 @@
+/** The timeline of the staff pages, with authors, internal messages, and what channels add to a message. */
+
+import { computed } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useCallback, useMemo } from "preact/hooks";
+import { type ConversationModel, type DescribeEvent, Timeline } from "../../conversation/index.ts";
+import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
+import { displayTitle } from "../../i18n/names.ts";
+import { describeWithNames } from "../../staff/describe.ts";
+import { useResource } from "../../staff/requests.ts";
+import type { OutboxEntry } from "../../transport/index.ts";
+import { tChannel } from "../i18n.ts";
+import { readChannel } from "../session.ts";
+import { authorOrApp, describeMessaging } from "./describe.ts";
+import { Entry, EntryContext, type EntryOptions } from "./Entry.tsx";
+import { viewOf } from "./view.ts";
+
+import "./timeline.css";
+
+interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts"> {
+  model: ConversationModel;
+  describe?: DescribeEvent;
+  /** The first unread event, which gets a "New" marker. */
+  unread?: number | undefined;
+  children?: ComponentChildren;
+}
+
+export function StaffTimeline({ model, describe = describeWithNames, canWrite, onQuote, ...rest }: StaffTimelineProps) {
+  const { session } = model;
+  const { channel } = viewOf(model).value;
+  const events = useMemo(() => computed(() => viewOf(model).value.events), [model]);
+  const describeAll = useCallback<DescribeEvent>(
+    (event, of) => {
+      const text = describeMessaging(event, of);
+      return text === undefined ? describe(event, of) : text;
+    },
+    [describe],
+  );
+  const { data } = useResource(async () => (channel ? readChannel(session) : null), `${session} ${channel}`);
+  const lacksReceipts = data.value?.capabilities != null && !data.value.receipts;
+  return (
+    <EntryContext.Provider value={{ canWrite, onQuote, lacksReceipts }}>
+      <Timeline
+        {...rest}
+        model={model}
+        events={events}
+        Row={Entry}
+        describe={describeAll}
+        author={authorOrApp}
+        whisper={(row, of) => whisperLabel(row.event, of)}
+        original={originalNotice}
+      />
+    </EntryContext.Provider>
+  );
+}
+
+/** The label of a pending or rejected template, resend or retraction; `undefined` for other writes. */
+export function describeMessageWrite({ frame }: OutboxEntry): string | undefined {
+  if (frame.template) return tChannel("message.template", { name: displayTitle(frame.template) });
+  if (frame.op === "resend") return tChannel("status.resend");
+  return frame.op === "retract" ? tChannel("message.retract") : undefined;
+}

@@ -1,0 +1,65 @@
+/**
+ * Applies the events that change an earlier message: edits, unsends, retractions, reactions and finished
+ * downloads. It gives the same result for the event feed and for a transcript, which omits unsent messages.
+ * Pure.
+ */
+
+import type { AttachmentFailure, Event, EventOf, FileNoticeEvent } from "../../api/index.ts";
+
+export interface Amendment {
+  isEdited?: boolean;
+  isRetracted?: boolean;
+  /** One emoji per party. */
+  reactions?: ReadonlyMap<number | undefined, string>;
+  /** What became of a pending attachment. */
+  file?: FileNoticeEvent;
+  failure?: AttachmentFailure;
+  isGone?: boolean;
+}
+
+export interface Amended {
+  /**
+   * Messages have their latest text. A `message_deleted` takes the place and `seq` of an unsent message. A
+   * downloaded file is left out, because it is shown at its `attachment_pending`.
+   */
+  events: Event[];
+  bySeq: ReadonlyMap<number, Event>;
+  amendments: ReadonlyMap<number, Amendment>;
+}
+
+export function amend(events: readonly Event[]): Amended {
+  const bySeq = new Map<number, Event>();
+  const amendments = new Map<number, Amendment>();
+  const note = (seq: number, more: Amendment) => amendments.set(seq, { ...amendments.get(seq), ...more });
+  /** The pending attachment of each downloaded file. */
+  const places = new Map<number, number>();
+  const placeOf = (seq: number) => places.get(seq) ?? seq;
+  for (const event of events) {
+    if (event.type === "message_edited") {
+      const message = bySeq.get(event.of);
+      if (message?.type === "message") bySeq.set(event.of, { ...message, text: event.text });
+      note(event.of, { isEdited: true });
+    } else if (event.type === "message_deleted" && event.retracted) note(event.of, { isRetracted: true });
+    else if (event.type === "message_deleted") {
+      const seq = placeOf(event.of);
+      bySeq.set(seq, { ...event, seq, at: bySeq.get(seq)?.at ?? event.at });
+    } else if (event.type === "reaction")
+      note(placeOf(event.of), { reactions: reacted(amendments.get(placeOf(event.of)), event) });
+    else if (event.type === "attachment_failed") note(event.of, { failure: event.why });
+    else if (event.type === "notice" && event.kind === "file" && event.attachment !== undefined) {
+      places.set(event.seq, event.attachment);
+      note(event.attachment, { file: event });
+    } else {
+      if (event.type === "file_gone") note(placeOf(event.of), { isGone: true });
+      bySeq.set(event.seq, event);
+    }
+  }
+  return { events: [...bySeq.values()].sort((a, b) => a.seq - b.seq), bySeq, amendments };
+}
+
+function reacted(known: Amendment | undefined, { by, emoji }: EventOf<"reaction">): Map<number | undefined, string> {
+  const reactions = new Map(known?.reactions);
+  if (emoji) reactions.set(by, emoji);
+  else reactions.delete(by);
+  return reactions;
+}

@@ -1,0 +1,53 @@
+/** Timeline texts of the messaging events. */
+
+import type { Event, MessagingEvent } from "../../api/index.ts";
+import type { ConversationModel } from "../../conversation/index.ts";
+import { channelOf } from "../../staff/choices.ts";
+import { authorOf } from "../../staff/describe.ts";
+import { tChannel } from "../i18n.ts";
+import { viewOf } from "./view.ts";
+
+/** Returns `undefined` for other events, and null for those that get no line. */
+export function describeMessaging(event: Event, model: ConversationModel): string | null | undefined {
+  switch (event.type) {
+    case "message_deleted":
+      return tChannel("message.unsent");
+    case "attachment_pending":
+      return event.name || tChannel("file.unnamed");
+    case "opt_out_changed":
+      return tChannel(event.opted_out ? "event.optedOut" : "event.optedIn");
+    case "delivery_recorded": {
+      const target = model.events.peek().find((added) => added.type === "delivery_target_added" && added.target === event.target);
+      if (target?.type !== "delivery_target_added" || target.kind !== "email") return null;
+      if (event.outcome === "sent") return tChannel("event.emailed");
+      return event.outcome === "failed" ? tChannel("event.emailFailed") : null;
+    }
+    // These are shown at their message, or not at all.
+    case "attachment_failed":
+    case "delivery_status":
+    case "delivery_target_added":
+    case "delivery_target_removed":
+    case "message_edited":
+    case "reaction":
+    case "resend_requested":
+    case "superseded":
+      return null;
+    default:
+      event.type satisfies Exclude<Event["type"], MessagingEvent>;
+      return undefined;
+  }
+}
+
+const APPS = new Map<string | undefined, string>([
+  ["whatsapp", "WhatsApp"],
+  ["messenger", "Messenger"],
+  ["instagram", "Instagram"],
+  ["x", "X"],
+]);
+
+/** The author of a message, or the application through which the business sent it. */
+export function authorOrApp(event: Event, model: ConversationModel): string {
+  if (!("external" in event && event.external)) return authorOf(event, model);
+  const app = APPS.get(channelOf(viewOf(model).peek().channel)?.kind);
+  return app ? tChannel("message.fromApp", { app }) : tChannel("message.fromOtherApp");
+}
