@@ -56,7 +56,7 @@ pub struct PushKeys {
 /// Continue a conversation from a link.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub struct Resume {
+pub struct ResumeLink {
     /// The value of `resume` in the link.
     pub token: String,
 }

@@ -12,7 +12,7 @@ use crate::edge::auth::{Customer, Session};
 use crate::edge::http::{Body, Params};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
-use crate::json::push::{PushRegistration, Resume};
+use crate::json::push::{PushRegistration, ResumeLink};
 use crate::json::responses::Entered;
 use crate::json::time::Moment;
 use crate::session::Refusal;
@@ -103,13 +103,13 @@ async fn remove_device(
 /// The link works any number of times until it expires. The new token belongs to the customer's existing
 /// party, and cannot reopen the conversation.
 #[utoipa::path(post, path = "/v1/sessions/{session}/resume", tag = "notifications", security(()),
-    request_body = Resume,
+    request_body = ResumeLink,
     responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
         (status = 403, description = "wrong_session")))]
 async fn resume(
     shared: SharedState,
     Session(addressed): Session,
-    Body(body): Body<Resume>,
+    Body(body): Body<ResumeLink>,
 ) -> Result<Response, Problem> {
     let Claim::Resume { session, party } = shared.signer.open(&body.token, shared.runtime.patient())?.0
     else {

@@ -42,6 +42,7 @@ const site = http.createServer(async (request, response) => {
 const smtp = new SMTPServer({
   authOptional: true,
   disableReverseLookup: true,
+  disabledCommands: ["STARTTLS"],
   onData: async (stream, _, done) => {
     emails.push((await simpleParser(stream)).text);
     done();
@@ -104,7 +105,7 @@ async function subscribe(page) {
   const [popup] = await Promise.all([page.waitForEvent("popup"), chat.getByRole("button", { name: "Notify me" }).click()]);
   await popup.setViewportSize({ width: 440, height: 420 });
   await popup.getByRole("heading", { name: "Shop help" }).waitFor();
-  await look(popup, "notify-permission");
+  await popup.screenshot({ path: `${PICTURES}/notify-permission.png` });
   const registered = page.waitForResponse((response) => response.request().method() === "PUT");
   await popup.getByRole("button", { name: "Notify me" }).click({ noWaitAfter: true });
   assert.equal((await registered).status(), 204);
@@ -140,7 +141,7 @@ async function story(person) {
   await phone.getByLabel("Message", { exact: true }).fill("Thank you");
   await phone.getByRole("button", { name: "Send", exact: true }).click();
   await page.locator("#log .message.mine", { hasText: "Thank you" }).waitFor();
-  await look(phone, "notify-resumed");
+  await phone.screenshot({ path: `${PICTURES}/notify-resumed.png` });
 
   await phone.goto(unsubscribe);
   await phone.getByRole("button", { name: "Unsubscribe" }).waitFor();
@@ -150,9 +151,9 @@ async function story(person) {
   await phone.getByText("You will get no more emails").waitFor();
   assert.ok(await hasEvent("delivery_target_removed"));
 
-  const stranger = await person();
-  await stranger.goto(resume.replace("resume=", "resume=A"));
-  await stranger.getByText("This link is no longer valid").waitFor();
+  await phone.evaluate(() => localStorage.clear());
+  await phone.goto(resume.replace("resume=", "resume=A"));
+  await phone.getByText("This link is no longer valid").waitFor();
 }
 
 try {

@@ -8,7 +8,7 @@ use crate::support::customer::texts;
 use crate::support::http::{Answer, ask};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
-use crate::support::{Customer, Node};
+use crate::support::{Agent, Customer, Node};
 
 const PUBLIC_URL: &str = "https://chat.example.com";
 const TABLES: &str = r#"
@@ -17,6 +17,7 @@ unit = "demo"
 queue = "support"
 async = true
 resume_email = true
+retract_within = "15m"
 timers = { absent_after = "1s" }
 texts = { resume_subject = { en = "New message", de = "Neue Nachricht" } }
 "#;
@@ -86,11 +87,20 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
             .contains(&format!("{PUBLIC_URL}/chat?service=later&language=de#session={session}&resume="))
     );
 
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, session).await;
+    let wrong = ann.say(&mut desk, session, ("m1", "Wrong answer")).await;
+    let retract = format!("/v1/sessions/{session}/messages/{wrong}/retract");
+    ann.ask("POST", &retract).json(&json!({})).send().await.good();
+
     // The close does not wait for the 15 minutes to pass.
     reply(&node, session, json!({ "text": "Last answer" })).await;
     close(&node, session).await;
     let last = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
-    assert!(Email::parse(&last).body.contains("Last answer"));
+    let last = Email::parse(&last).body;
+    assert!(last.contains("Last answer") && !last.contains("Wrong answer"), "{last}");
+    ann.ask("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
     wait_for(&node, session, "stopped", 1).await;
 
     resume(&node, session, token).await.good();
@@ -98,7 +108,7 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
     assert_eq!(entered["party"], customer.party);
     let mut resumed =
         Customer::known(&node, session, customer.party, entered["token"].as_str().expect("a token"));
-    assert_eq!(texts(&resumed.events().await), ["My question", "First answer", "Last answer"]);
+    assert!(texts(&resumed.events().await).ends_with(&["First answer".into(), "Last answer".into()]));
     resumed.token =
         resumed.ask("POST", "/token").send().await.good()["token"].as_str().expect("a token").into();
     assert_eq!(resumed.ask("POST", "/reopen").send().await.code(), "not_allowed");

@@ -3,18 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { t } from "../i18n/index.ts";
-import {
-  Avatar,
-  BellIcon,
-  BubbleIcon,
-  Button,
-  CheckIcon,
-  CloseIcon,
-  DownIcon,
-  DownloadIcon,
-  MoreIcon,
-  PhoneIcon,
-} from "../ui/index.tsx";
+import { Avatar, BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, MoreIcon } from "../ui/index.tsx";
 import { isFramed } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
@@ -104,7 +93,7 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
           {hasSound.value ? <CheckIcon /> : null}
         </Button>
         {browserPush.value && !chat.ended.value && (
-          <Button bare id="notify" icon={PhoneIcon} aria-pressed={isNotified} onClick={() => chat.push.toggle()}>
+          <Button bare id="notify" icon={BubbleIcon} aria-pressed={isNotified} onClick={() => chat.push.toggle()}>
             {t("notify.button")}
             {isNotified ? <CheckIcon /> : null}
           </Button>

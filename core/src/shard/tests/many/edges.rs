@@ -9,8 +9,11 @@ use super::fleet::{Edge, Fleet};
 use super::{fleet, node, play};
 use crate::agent::event::AgentAct;
 use crate::center::StaffRole;
+use crate::center::messaging::PublicPush;
 use crate::runtime::mpsc;
-use crate::session::event::{Actor, EventKind};
+use crate::session::event::{
+    Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetKind, TargetRemoval,
+};
 use crate::session::input::{Act, ActRequest, FromAgent};
 use crate::session::refusal::Refusal;
 use crate::shard::api::nodes::{Method, Peers as _};
@@ -175,6 +178,40 @@ fn an_edge_hears_of_the_contact_center_what_its_door_needs() {
         );
         assert_eq!(*edge.heard.key().borrow(), Some([9; 32]));
         assert_eq!(edge.heard.count(), 2);
+    });
+}
+
+#[test]
+fn an_edge_offers_push_without_its_secrets_and_registers_devices() {
+    const PUSH: &str = "[push.web]\nkey = '-----BEGIN PRIVATE KEY-----'\nsubject = 'mailto:ops@example.com'\n\
+                        hosts = ['push.example.com']\n";
+    play(async {
+        let (fleet, _store, ships) = fleet(&["a"]).await;
+        let edge = fleet.edge("dmz").await;
+        let (version, text) = ships[0].router.center_text(None).await.expect("stored").expect("a version");
+        ships[0].router.apply_center(version, format!("{text}\n{PUSH}")).await.expect("applied");
+        while edge.router.center().version <= version {
+            tokio::task::yield_now().await;
+        }
+        let center = edge.router.center();
+        let (services, hosts) = (vec!["web".into()], vec!["push.example.com".into()]);
+        assert_eq!(
+            center.public_push(|_| None),
+            PublicPush { services, hosts, vapid_key: Some("public".into()) }
+        );
+        assert!(center.push.is_none());
+
+        let (id, device) = (session(1), Some("phone".to_owned()));
+        let created = accepted(&ask(&edge, customer(), id, ("create", birth())).await);
+        let target =
+            DeliveryTarget { device: device.clone(), ..DeliveryTarget::new(TargetKind::Push, "web", "a") };
+        let add = Act::AddDeliveryTarget(Box::new(target));
+        let added = accepted(&ask(&edge, customer(), id, ("add", add)).await);
+        let removal =
+            RemoveDeliveryTarget { kind: TargetKind::Push, id: None, device, why: TargetRemoval::Requested };
+        let removed =
+            accepted(&ask(&edge, customer(), id, ("remove", Act::RemoveDeliveryTarget(removal))).await);
+        assert!(created.0 < added.0 && added.0 < removed.0);
     });
 }
 

@@ -339,7 +339,7 @@ impl Fleet {
             runtime: runtime.clone(),
             serve: many.serve.clone(),
             for_edges: many.serve.for_edges(),
-            edge_feed: many.edge_feed.clone(),
+            edge_feed: many.edge_feed.clone().with_vapid_key(|_| Some("public".into())),
             cut: cut.clone(),
             held: held.clone(),
         };
