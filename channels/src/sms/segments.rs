@@ -17,7 +17,12 @@ const fn capacity(encoding: Encoding) -> (usize, usize) {
 /// surrogate pair is never split, and a grapheme only if it is longer than a segment.
 #[must_use]
 pub fn segments(text: &str) -> Vec<&str> {
-    let encoding = Encoding::of(text);
+    segments_in(text, Encoding::of(text))
+}
+
+/// Like [`segments`], in an encoding that the caller has chosen.
+#[must_use]
+pub fn segments_in(text: &str, encoding: Encoding) -> Vec<&str> {
     let (single, concatenated) = capacity(encoding);
     if encoding.units(text) <= single {
         return vec![text];

@@ -46,7 +46,7 @@ pub struct Args {
 }
 
 /// The test targets of the crates in `channels`.
-const CHANNEL_TESTS: [&str; 2] = ["--test=adapters", "--test=simulator"];
+const CHANNEL_TESTS: [&str; 3] = ["--test=adapters", "--test=simulator", "--test=smpp"];
 
 /// The minutes that each part took.
 type Minutes = Vec<(&'static str, Duration)>;

@@ -1,0 +1,41 @@
+//! Converts between addresses as conversations store them and SMPP's type of number (TON), numbering plan (NPI)
+//! and digits.
+
+use rusmpp::values::{Npi, Ton};
+
+/// Marks a national number that would otherwise be read as an international one, whose replies would reach a
+/// stranger.
+const NATIONAL: &str = "national:";
+
+/// The stored form of an address in a PDU.
+pub(crate) fn read(ton: Ton, address: &str) -> String {
+    let is_ambiguous = ton == Ton::National && looks_international(address);
+    if is_ambiguous { format!("{NATIONAL}{address}") } else { address.to_owned() }
+}
+
+/// The fields of a PDU for a stored address.
+pub(crate) fn write(address: &str) -> (Ton, Npi, &str) {
+    let digits = bare(address);
+    match digits {
+        _ if !is_number(digits) => (Ton::Alphanumeric, Npi::Unknown, address),
+        _ if address.starts_with(NATIONAL) => (Ton::National, Npi::Isdn, digits),
+        _ if address.starts_with('+') || looks_international(digits) => {
+            (Ton::International, Npi::Isdn, digits)
+        }
+        _ if digits.starts_with('0') => (Ton::Unknown, Npi::Isdn, digits),
+        _ => (Ton::NetworkSpecific, Npi::Unknown, digits),
+    }
+}
+
+/// An address without its prefix.
+pub(crate) fn bare(address: &str) -> &str {
+    address.strip_prefix(NATIONAL).or_else(|| address.strip_prefix('+')).unwrap_or(address)
+}
+
+fn is_number(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn looks_international(text: &str) -> bool {
+    is_number(text) && text.len() >= 8 && !text.starts_with('0')
+}

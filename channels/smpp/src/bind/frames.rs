@@ -1,0 +1,203 @@
+//! Opens a connection, and reads and writes its PDUs. Framing is separate from decoding, so that a PDU with an
+//! invalid body is rejected without closing the connection.
+
+use std::io;
+use std::str::FromStr;
+
+use futures_util::{SinkExt as _, StreamExt as _};
+use holdfast_channels::{ErrorClass, Reason};
+use rusmpp::encode::{Length as _, owned::Encode as _};
+use rusmpp::pdus::{BindTransceiver, SubmitSm};
+use rusmpp::tokio_codec::CommandCodec;
+use rusmpp::types::OctetString;
+use rusmpp::values::InterfaceVersion;
+use rusmpp::{CommandId, Pdu};
+use tokio::net::TcpStream;
+use tokio::time::timeout;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
+use tokio_rustls::rustls::pki_types::ServerName;
+use tokio_util::bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
+use tokio_util::codec::{Decoder as _, Framed, LengthDelimitedCodec};
+use tokio_util::either::Either;
+
+use super::Settings;
+use crate::incoming::HAS_HEADER;
+use crate::{Incoming, Segment, address, status};
+
+/// The largest PDU: a `message_payload` of 64 KiB, and the other fields.
+const FRAME_BYTES: usize = 72 << 10;
+/// The header after `command_length`.
+const HEADER_BYTES: usize = 12;
+const RESPONSE_BIT: u32 = 0x8000_0000;
+/// The value of `registered_delivery` that requests a receipt for success and for failure.
+const FINAL_RECEIPT: u8 = 1;
+/// The longest `message_id`.
+const ID_BYTES: usize = 64;
+/// The sequence number of the bind.
+pub(super) const FIRST_SEQUENCE: u32 = 1;
+
+/// A PDU whose body is not decoded.
+pub(super) struct Frame {
+    pub(super) id: u32,
+    pub(super) status: u32,
+    pub(super) sequence: u32,
+    body: Bytes,
+}
+
+impl Frame {
+    /// A request without a sequence number.
+    pub(super) fn request(pdu: &Pdu) -> Self {
+        let mut body = BytesMut::with_capacity(pdu.length());
+        pdu.encode(&mut body);
+        Self { id: pdu.command_id().into(), status: status::OK, sequence: 0, body: body.freeze() }
+    }
+
+    pub(super) fn submit_sm(from: &str, to: &str, segment: &Segment) -> Result<Self, Reason> {
+        let ((from_ton, from_npi, from), (to_ton, to_npi, to)) = (address::write(from), address::write(to));
+        let too_long = |_| Reason::new(ErrorClass::ContentRejected, "The segment is too long.");
+        let submit = SubmitSm::builder()
+            .source_addr_ton(from_ton)
+            .source_addr_npi(from_npi)
+            .source_addr(field(from, ErrorClass::ConfigError, "`from`")?)
+            .dest_addr_ton(to_ton)
+            .dest_addr_npi(to_npi)
+            .destination_addr(field(to, ErrorClass::RecipientUnreachable, "The recipient's address")?)
+            .esm_class(if segment.has_header { HAS_HEADER } else { 0 }.into())
+            .registered_delivery(FINAL_RECEIPT.into())
+            .data_coding(segment.data_coding.into())
+            .short_message(OctetString::from_slice(&segment.bytes).map_err(too_long)?);
+        Ok(Self::request(&submit.build().into()))
+    }
+
+    fn bind(settings: &Settings) -> Result<Self, Reason> {
+        let bind = BindTransceiver::builder()
+            .system_id(field(&settings.system_id, ErrorClass::AuthExpired, "`system_id`")?)
+            .password(field(settings.password.expose(), ErrorClass::AuthExpired, "`password`")?)
+            .system_type(field(&settings.system_type, ErrorClass::AuthExpired, "`system_type`")?)
+            .interface_version(InterfaceVersion::Smpp3_4);
+        Ok(Self { sequence: FIRST_SEQUENCE, ..Self::request(&bind.build().into()) })
+    }
+
+    /// The response to this request. That to a delivery has an empty `message_id`.
+    pub(super) fn response(&self, status: u32) -> Self {
+        let is_delivery = matches!(self.command(), CommandId::DeliverSm | CommandId::DataSm);
+        let body = Bytes::from_static(if is_delivery { b"\0" } else { b"" });
+        Self { id: self.id | RESPONSE_BIT, status, sequence: self.sequence, body }
+    }
+
+    /// The response to a request that is not supported.
+    pub(super) fn nack(&self) -> Self {
+        Self { id: CommandId::GenericNack.into(), ..self.response(status::INVALID_COMMAND) }
+    }
+
+    pub(super) fn command(&self) -> CommandId {
+        self.id.into()
+    }
+
+    pub(super) const fn is_response(&self) -> bool {
+        self.id & RESPONSE_BIT != 0
+    }
+
+    pub(super) fn is_nack(&self) -> bool {
+        self.command() == CommandId::GenericNack
+    }
+
+    /// The id in a `submit_sm_resp`. The message was accepted, so nothing else in the body may cause an error.
+    pub(super) fn message_id(&self) -> String {
+        let id = self.body.iter().take(ID_BYTES).take_while(|byte| **byte != 0);
+        id.copied().filter(u8::is_ascii_graphic).map(char::from).collect()
+    }
+
+    /// The content of a delivery; `None` if it is invalid.
+    pub(super) fn incoming(&self) -> Option<Incoming> {
+        let rest = self.encode();
+        let mut whole = BytesMut::new();
+        whole.put_u32(u32::try_from(rest.len() + 4).ok()?);
+        whole.put_slice(&rest);
+        let command = CommandCodec::new().without_max_length().decode(&mut whole).ok()??;
+        Incoming::read(command.pdu()?)
+    }
+
+    fn encode(&self) -> Bytes {
+        let mut bytes = BytesMut::with_capacity(HEADER_BYTES + self.body.len());
+        [self.id, self.status, self.sequence].into_iter().for_each(|number| bytes.put_u32(number));
+        bytes.put_slice(&self.body);
+        bytes.freeze()
+    }
+}
+
+fn field<T: FromStr>(value: &str, class: ErrorClass, name: &str) -> Result<T, Reason> {
+    value.parse().map_err(|_| Reason::new(class, format!("{name} is too long for SMPP, or is not ASCII.")))
+}
+
+/// A connection to the SMS center.
+pub(super) struct Frames(Framed<Either<TcpStream, Box<TlsStream<TcpStream>>>, LengthDelimitedCodec>);
+
+impl Frames {
+    /// Safe to cancel.
+    pub(super) async fn read(&mut self) -> Result<Frame, Reason> {
+        let mut bytes = match self.0.next().await {
+            Some(Ok(bytes)) if bytes.len() >= HEADER_BYTES => bytes,
+            Some(Err(error)) if error.kind() != io::ErrorKind::InvalidData => return Err(lost(&error)),
+            Some(Ok(_) | Err(_)) => return Err(unreachable("The server does not speak SMPP.")),
+            None => return Err(unreachable("The SMS center closed the connection.")),
+        };
+        let (id, status, sequence) = (bytes.get_u32(), bytes.get_u32(), bytes.get_u32());
+        Ok(Frame { id, status, sequence, body: bytes.freeze() })
+    }
+
+    pub(super) async fn write(&mut self, frame: &Frame) -> Result<(), Reason> {
+        self.0.send(frame.encode()).await.map_err(|error| lost(&error))
+    }
+}
+
+/// Connects and binds.
+pub(super) async fn open(settings: &Settings) -> Result<Frames, Reason> {
+    let bind = Frame::bind(settings)?;
+    let opening = async {
+        let connected = connect(settings).await;
+        let mut frames = connected.map_err(|error| unreachable(&format!("Cannot connect: {error}.")))?;
+        frames.write(&bind).await?;
+        loop {
+            let frame = frames.read().await?;
+            match frame.command() {
+                CommandId::BindTransceiverResp if frame.status == status::OK => return Ok(frames),
+                CommandId::EnquireLink => frames.write(&frame.response(status::OK)).await?,
+                _ => return Err(status::of_bind(frame.status)),
+            }
+        }
+    };
+    timeout(settings.timing.response, opening).await.unwrap_or_else(|_| Err(silent()))
+}
+
+async fn connect(settings: &Settings) -> io::Result<Frames> {
+    let socket = TcpStream::connect(&settings.address).await?;
+    socket.set_nodelay(true)?;
+    let stream = match &settings.tls {
+        None => Either::Left(socket),
+        Some(config) => {
+            let host = settings.address.rsplit_once(':').unwrap_or_default().0.trim_matches(['[', ']']);
+            let name = ServerName::try_from(host.to_owned()).map_err(io::Error::other)?;
+            Either::Right(Box::new(TlsConnector::from(config.clone()).connect(name, socket).await?))
+        }
+    };
+    // `command_length` counts its own four bytes.
+    let codec =
+        LengthDelimitedCodec::builder().length_adjustment(-4).max_frame_length(FRAME_BYTES).new_codec();
+    Ok(Frames(Framed::new(stream, codec)))
+}
+
+pub(super) fn silent() -> Reason {
+    unreachable("The SMS center did not respond.")
+}
+
+fn lost(error: &io::Error) -> Reason {
+    unreachable(&format!("The connection was lost: {error}."))
+}
+
+pub(super) fn unreachable(text: &str) -> Reason {
+    Reason::new(ErrorClass::Transient, text).fix(
+        "Check `server` (smpps:// is TLS), your firewall, and that the provider allows this node's IP address.",
+    )
+}

@@ -1,0 +1,53 @@
+//! Classifies the `command_status` of a response.
+
+use holdfast_channels::{ErrorClass, Reason};
+
+pub(crate) const OK: u32 = 0x00;
+pub(crate) const INVALID_COMMAND: u32 = 0x03;
+/// The SMS center must deliver the message again later.
+pub(crate) const TEMPORARY_ERROR: u32 = 0x64;
+/// The SMS center must not deliver the message again.
+pub(crate) const PERMANENT_ERROR: u32 = 0x65;
+
+/// Why a bind was rejected. The class is always temporary, so messages wait while the operator fixes it.
+pub(crate) fn of_bind(status: u32) -> Reason {
+    let reason = match status {
+        0x0E | 0x0F | 0x53 => {
+            Reason::new(ErrorClass::AuthExpired, "The SMS center rejected the credentials.")
+                .fix("Check `system_id`, `password` and `system_type`.")
+        }
+        0x05 => Reason::new(ErrorClass::Transient, "The SMS center allows no further bind.")
+            .fix("Ask the provider for one transceiver bind per node."),
+        _ => Reason::new(ErrorClass::Transient, "The SMS center rejected the bind.").fix(
+            "Check the credentials, and that the provider allows this node's IP address and one transceiver \
+             bind per node.",
+        ),
+    };
+    reason.code(code(status))
+}
+
+/// Why a `submit_sm` was rejected.
+pub(crate) fn of_submission(status: u32) -> Reason {
+    let reason = match status {
+        0x0E | 0x0F => return of_bind(status),
+        0x14 | 0x58 => Reason::new(ErrorClass::RateLimited, "The SMS center's rate limit was reached.")
+            .fix("Lower the channel's `rate`."),
+        0x04 | 0x08 | TEMPORARY_ERROR => {
+            Reason::new(ErrorClass::Transient, "The SMS center is temporarily unavailable.")
+        }
+        0x0B | 0x50 | 0x51 => {
+            Reason::new(ErrorClass::RecipientUnreachable, "The recipient's number is invalid.")
+        }
+        0x0A | 0x48 | 0x49 => Reason::new(ErrorClass::ConfigError, "The SMS center rejected the sender.")
+            .fix("Set `from` to a number or name that the provider has registered for this account."),
+        0x01 | 0x43 | 0x104 => {
+            Reason::new(ErrorClass::ContentRejected, "The SMS center rejected the length or the encoding.")
+        }
+        _ => Reason::new(ErrorClass::Unexpected, "The SMS center rejected the message."),
+    };
+    reason.code(code(status))
+}
+
+fn code(status: u32) -> String {
+    format!("0x{status:08X}")
+}
