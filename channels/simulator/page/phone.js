@@ -142,6 +142,7 @@ async function openPhone() {
   setContext(null);
   showError(null);
   for (const button of document.querySelectorAll("[data-action]")) button.hidden = !supports(button.dataset.action);
+  byId("attach").hidden = !supports("file");
   const { faults } = await call("GET", "faults");
   const active = faults.filter((own) => own.target === channel.channel && own.probability > 0);
   for (const box of byId("faults").elements) box.checked = active.some((own) => own.fault === box.name);

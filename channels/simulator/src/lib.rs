@@ -1,4 +1,4 @@
-//! Simulates messaging providers, push services and a webhook consumer on one loopback port.
+//! Simulates messaging providers, push services and a webhook consumer on loopback.
 //!
 //! [`Simulator::channel_toml`] points Holdfast at it, and [`Simulator::connect`] points it at Holdfast. A
 //! [`Phone`] then writes and receives in the same way on every channel. The wire formats follow the providers'
@@ -44,7 +44,8 @@ struct Shared {
 }
 
 impl Simulator {
-    /// Listens on a loopback port; 0 chooses a free one. `seed` drives the random faults.
+    /// Listens on a loopback port; 0 chooses a free one. The SMS center takes the next port, or with 0 another
+    /// free one. `seed` drives the random faults.
     pub async fn start(port: u16, seed: u64) -> anyhow::Result<Self> {
         // A test process may have installed the provider already.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
@@ -59,6 +60,11 @@ impl Simulator {
             .build()?;
         let world = Mutex::new(World::new(url.clone(), seed));
         let simulator = Self(Arc::new(Shared { url, client, world }));
+        let port = if port == 0 { 0 } else { port.wrapping_add(1) };
+        let sms_center = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
+        let sms_center = sms_center.with_context(|| format!("cannot listen on 127.0.0.1:{port} for SMPP"))?;
+        simulator.world().sms_center.url = format!("smpp://{}", sms_center.local_addr()?);
+        tokio::spawn(providers::smpp::serve(simulator.clone(), sms_center));
         let routes = control::routes().fallback(server::handle).with_state(simulator.clone());
         let routes = routes.layer(axum::extract::DefaultBodyLimit::max(server::BODY_BYTES));
         tokio::spawn(axum::serve(listener, routes).into_future());

@@ -15,6 +15,7 @@ pub enum Kind {
     Instagram,
     Telegram,
     Twilio,
+    Smpp,
     Apple,
     WeChat,
     X,
@@ -23,12 +24,13 @@ pub enum Kind {
 
 impl Kind {
     /// All providers.
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::WhatsApp,
         Self::Messenger,
         Self::Instagram,
         Self::Telegram,
         Self::Twilio,
+        Self::Smpp,
         Self::Apple,
         Self::WeChat,
         Self::X,
@@ -57,6 +59,7 @@ impl Kind {
             Self::Instagram => ("instagram", "Instagram"),
             Self::Telegram => ("telegram", "Telegram"),
             Self::Twilio => ("twilio", "SMS"),
+            Self::Smpp => ("smpp", "SMS (SMPP)"),
             Self::Apple => ("apple", "Apple Messages"),
             Self::WeChat => ("wechat", "WeChat"),
             Self::X => ("x", "X"),

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail};
 
-use crate::providers::{Event, Input};
+use crate::providers::{Event, Input, smpp};
 use crate::world::{Thread, World, now};
 use crate::{Action, File, Kind, Message, Simulator, Status, Webhook};
 
@@ -89,6 +89,11 @@ impl Phone {
         last.unwrap_or_else(|error| panic!("{error:#}"))
     }
 
+    /// Like [`Self::webhook`], for an action with several: a long text over SMPP has one for each part.
+    pub fn webhooks(&self, action: Action) -> Vec<Webhook> {
+        self.prepare(&action).unwrap_or_else(|error| panic!("{error:#}"))
+    }
+
     pub(crate) async fn deliver(&self, webhooks: &[Webhook]) -> anyhow::Result<()> {
         for webhook in webhooks {
             let result = self.simulator.deliver(webhook).await;
@@ -123,7 +128,10 @@ impl Phone {
         let body = body.with_context(|| format!("{} does not support this action", kind.title()))?;
         let shown = shown(&input).map(|message| Message { id: id.clone(), time, ..message });
         apply(thread, action, shown);
-        Ok(vec![Webhook { id, body, kind, url, forged: false }])
+        let bodies =
+            if kind == Kind::Smpp { smpp::deliveries(&thread.address, &body, serial) } else { vec![body] };
+        let webhook = |body| Webhook { id: id.clone(), body, kind, url: url.clone(), forged: false };
+        Ok(bodies.into_iter().map(webhook).collect())
     }
 
     fn with_thread<T>(&self, use_thread: impl FnOnce(&mut Thread) -> T) -> T {

@@ -55,6 +55,9 @@ impl Webhook {
 impl Simulator {
     /// Posts a webhook once. Returns the status, or `None` if there was no response.
     pub async fn post(&self, webhook: &Webhook) -> Option<u16> {
+        if webhook.kind == Kind::Smpp {
+            return self.deliver_sm(webhook).await;
+        }
         let (url, signed) = {
             let mut world = self.world();
             (world.route(&webhook.url)?, webhook.kind.provider().sign(&world, webhook))

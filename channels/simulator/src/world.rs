@@ -6,6 +6,7 @@ use bytes::Bytes;
 use serde_json::Value;
 
 use crate::faults::Faults;
+use crate::providers::smpp;
 use crate::push::DeviceState;
 use crate::{File, Kind, Message, Target};
 
@@ -23,6 +24,7 @@ pub(crate) struct World {
     pub devices: Vec<DeviceState>,
     /// The secret of Telegram's last `setWebhook`, and its URL.
     pub telegram_webhook: Option<(String, String)>,
+    pub sms_center: smpp::Center,
     threads: HashMap<(Kind, u32), Thread>,
     numbers: HashMap<(Kind, String), u32>,
     files: HashMap<String, File>,
@@ -78,6 +80,7 @@ impl World {
             consumed: Vec::new(),
             devices: Vec::new(),
             telegram_webhook: None,
+            sms_center: smpp::Center::default(),
             threads: HashMap::new(),
             numbers: HashMap::new(),
             files: HashMap::new(),
@@ -89,7 +92,7 @@ impl World {
     }
 
     pub(crate) fn api_url(&self, kind: Kind) -> String {
-        format!("{}/{}", self.url, kind.name())
+        if kind == Kind::Smpp { self.sms_center.url.clone() } else { format!("{}/{}", self.url, kind.name()) }
     }
 
     pub(crate) fn webhook_url(&self, kind: Kind) -> String {

@@ -4,6 +4,7 @@ mod apple;
 mod messenger;
 mod meta;
 mod open;
+pub(crate) mod smpp;
 mod telegram;
 mod twilio;
 mod wechat;
@@ -124,6 +125,7 @@ impl Kind {
             Self::Instagram => &messenger::INSTAGRAM,
             Self::Telegram => &telegram::Telegram,
             Self::Twilio => &twilio::Twilio,
+            Self::Smpp => &smpp::Smpp,
             Self::Apple => &apple::Apple,
             Self::WeChat => &wechat::WeChat,
             Self::X => &x::X,
@@ -149,6 +151,7 @@ pub(crate) fn features(kind: Kind) -> Vec<&'static str> {
     let (thread, message, file) = (Thread::default(), &Message::default(), &File::default());
     let event = Event { thread: &thread, id: "", serial: 0, time: 0, api_url: "" };
     let inputs = [
+        ("file", Input::File { file, caption: "", voice: false }),
         ("voice", Input::File { file, caption: "", voice: true }),
         ("location", Input::Location { latitude: 0.0, longitude: 0.0, name: "" }),
         ("reaction", Input::Reaction { message, emoji: "" }),
@@ -160,7 +163,7 @@ pub(crate) fn features(kind: Kind) -> Vec<&'static str> {
     ];
     let body = |input: &Input<'_>| kind.provider().inbound(&event, input);
     let supported = inputs.iter().filter(|(_, input)| body(input).is_some()).map(|(name, _)| *name);
-    let quotes = !matches!(kind, Kind::Twilio | Kind::Apple | Kind::WeChat | Kind::X);
+    let quotes = !matches!(kind, Kind::Twilio | Kind::Smpp | Kind::Apple | Kind::WeChat | Kind::X);
     supported.chain(quotes.then_some("reply")).collect()
 }
 

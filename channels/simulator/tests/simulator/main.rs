@@ -153,7 +153,7 @@ async fn the_control_api_acts_and_rejects_bad_input() {
     let fixture = Fixture::start(0).await;
     let status =
         async |path: &str, body: Value| fixture.post(&format!("/control/{path}"), body).await.unwrap().0;
-    for kind in Kind::ALL {
+    for kind in Kind::ALL.into_iter().filter(|kind| *kind != Kind::Smpp) {
         let path = format!("phones/{}/3", kind.name());
         assert_eq!(status(&path, json!({"type": "text", "text": "Hello"})).await, 200);
         assert_eq!(

@@ -17,6 +17,9 @@ use self::connection::Connection;
 use self::frames::Frame;
 use crate::{Incoming, Segment, Unavailable, status};
 
+/// A connection that lasted this long did not fail in a tight loop.
+const RESET_BACKOFF_AFTER: Duration = Duration::from_secs(2);
+
 /// Where and how to bind.
 #[derive(Clone)]
 pub struct Settings {
@@ -41,7 +44,7 @@ pub struct Timing {
     /// How long a submission waits for the bind, and again for a place in the window.
     pub admission: Duration,
     pub first_backoff: Duration,
-    /// Also the wait after rejected credentials, and the lifetime of a bind that resets the backoff.
+    /// Also the wait after rejected credentials.
     pub longest_backoff: Duration,
     /// At a stop: for the requests in progress, and again for `unbind_resp`.
     pub unbind: Duration,
@@ -119,7 +122,7 @@ impl Bind {
             listener.bind_changed(Err(&reason));
             if reason.class == ErrorClass::AuthExpired {
                 backoff = timing.longest_backoff;
-            } else if started.elapsed() >= timing.longest_backoff {
+            } else if started.elapsed() >= RESET_BACKOFF_AFTER {
                 backoff = timing.first_backoff;
             }
             self.state.send_replace(State::Down(reason));

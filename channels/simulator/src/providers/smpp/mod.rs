@@ -1,0 +1,93 @@
+//! SMS through an SMS center that speaks SMPP 3.4. A "webhook" is one `deliver_sm`, and its status is 200 if
+//! Holdfast acknowledged it.
+
+mod binds;
+mod submission;
+mod text;
+
+use axum::response::Response;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+pub(crate) use self::binds::{Center, serve};
+use super::{Event, Input, Provider, Reply, phone_number};
+use crate::http::{Failure, Request, respond};
+use crate::webhook::Signed;
+use crate::world::{Thread, World};
+use crate::{Message, Webhook};
+
+const SYSTEM_ID: &str = "holdfast";
+const PASSWORD: &str = "simulate";
+const NUMBER: &str = "12025550100";
+/// The bits of `esm_class`.
+const RECEIPT: u8 = 0x04;
+const HAS_HEADER: u8 = 0x40;
+
+pub(super) struct Smpp;
+
+/// The body of a [`Webhook`], as JSON.
+#[derive(Deserialize, Serialize)]
+struct Delivery {
+    from: String,
+    esm_class: u8,
+    data_coding: u8,
+    message: Vec<u8>,
+}
+
+impl Delivery {
+    fn body(&self) -> String {
+        json!(self).to_string()
+    }
+}
+
+impl Provider for Smpp {
+    fn settings(&self, server: &str) -> String {
+        format!(
+            "server = \"{server}\"\nsystem_id = \"{SYSTEM_ID}\"\npassword = \"{PASSWORD}\"\n\
+             from = \"+{NUMBER}\"\nrate = 100\n"
+        )
+    }
+
+    fn addresses(&self, number: u32) -> Vec<String> {
+        vec![phone_number(number)]
+    }
+
+    fn message_id(&self, serial: u64, _: u64) -> String {
+        format!("{serial:X}")
+    }
+
+    /// The text, which [`deliveries`] encodes.
+    fn inbound(&self, _: &Event<'_>, input: &Input<'_>) -> Option<String> {
+        match input {
+            Input::Text { text, .. } => Some(text.clone()),
+            Input::Unknown => Some(String::new()),
+            Input::OptOut => Some("STOP".to_owned()),
+            _ => None,
+        }
+    }
+
+    /// The bind is authenticated, and a delivery is not.
+    fn sign(&self, _: &World, _: &Webhook) -> Signed {
+        Signed::default()
+    }
+
+    fn api(&self, _: &mut World, _: &Request) -> Result<Reply, Failure> {
+        Err(Failure::NotFound)
+    }
+
+    fn accepted(&self, _: &Thread, _: &Message) -> Response {
+        self.error(&Failure::NotFound)
+    }
+
+    fn error(&self, _: &Failure) -> Response {
+        respond(404, json!({"error": "the SMS center has no HTTP API"}))
+    }
+}
+
+/// The webhook body for each part of a text from a phone.
+pub(crate) fn deliveries(from: &str, text: &str, serial: u64) -> Vec<String> {
+    let (data_coding, parts) = text::split(text, serial);
+    let esm_class = if parts.len() > 1 { HAS_HEADER } else { 0 };
+    let body = |message| Delivery { from: from.to_owned(), esm_class, data_coding, message }.body();
+    parts.into_iter().map(body).collect()
+}
