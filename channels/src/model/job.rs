@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use bytes::Bytes;
-
 use super::{
     Address, Body, ConversationInfo, ErrorClass, FileCipher, InboundEvent, MediaRef, Part, RawRequest,
     Reason, Request, Response, Secret, Time,
@@ -102,9 +100,6 @@ pub enum Step {
     /// Stream the response into file storage, which ends the job. If the response is not the file, ask again
     /// with it.
     Download(Download),
-    /// Send this encoded SMPP PDU with a new sequence number, and ask again with the encoded response PDU as
-    /// the body of a 200 response. It delivers the message.
-    Pdu(Bytes),
     Done(Outcome),
     Retry(Reason),
     Fail(Reason),

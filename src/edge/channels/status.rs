@@ -51,7 +51,7 @@ struct ChannelStatus {
     /// When a webhook request was last rejected for its signature.
     #[schema(required)]
     last_bad_signature_at: Option<Moment>,
-    /// The latest failed send.
+    /// The latest failed send, or why the channel is `disconnected`.
     #[schema(required)]
     last_error: Option<ChannelError>,
     /// The URL to enter at the provider; for admins.
@@ -73,7 +73,8 @@ struct ChannelTemplateSummary {
 }
 
 /// The health of a channel. It is `failing` or `credentials_rejected` from such an error until the next
-/// accepted message, and `secrets_unreadable` if the responding node cannot read its secret files.
+/// accepted message, `secrets_unreadable` if the responding node cannot read its secret files, and
+/// `disconnected` if that node has no SMPP bind.
 #[derive(Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum ChannelHealth {
@@ -82,6 +83,7 @@ enum ChannelHealth {
     CredentialsRejected,
     CredentialsExpiring,
     SecretsUnreadable,
+    Disconnected,
 }
 
 /// A failed send.
@@ -116,7 +118,15 @@ async fn list_channels(shared: SharedState, caller: Staff) -> Result<Json<Channe
         webhook_url: is_admin.then(|| webhook_url(channels, &center, name)).flatten(),
         ..status(name, channel, health(&center, name, &activity, now), &activity)
     });
+    let statuses = statuses.map(|status| with_bind(status, channels, now));
     Ok(Json(ChannelList { channels: statuses.collect() }))
+}
+
+fn with_bind(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelStatus {
+    let Some(reason) = channels.bind_failure(&status.name) else { return status };
+    let (class, detail) = (reason.class.name().to_owned(), reason.to_string());
+    let error = ChannelError { at: Moment(now), class, detail, fix: reason.fix };
+    ChannelStatus { status: ChannelHealth::Disconnected, last_error: Some(error), ..status }
 }
 
 fn webhook_url(channels: &Channels, center: &Center, name: &str) -> Option<String> {

@@ -97,6 +97,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     let channels = edge::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);
+    channels.start_binds();
     if let Some(isolated) = isolated.clone() {
         shared.watch_isolation(isolated);
     }
@@ -182,6 +183,9 @@ fn part(edges: Arc<edge::ApiState>) -> Box<dyn FnOnce() -> Pending<()> + Send> {
 fn drain(edges: Arc<edge::ApiState>, stop: Stop, deadline: Duration) -> Pending<()> {
     Box::pin(async move {
         edges.close().await;
+        if let Some(channels) = edges.channels.get() {
+            channels.unbind().await;
+        }
         stop(deadline).await;
     })
 }

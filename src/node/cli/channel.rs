@@ -136,6 +136,10 @@ impl Trial {
                 self.report(&format!("The reply was not delivered. {cause}"), Some(fix));
             }
             (None, Some(receipt)) => self.report(&format!("The provider reported the reply as {receipt}."), None),
+            (None, None) if progress.sent && checked.webhook.is_none() => self.report(
+                "No receipt arrived for the reply.",
+                Some("Ask the provider to enable delivery receipts, and check `receipt_ids`."),
+            ),
             (None, None) if progress.sent => self.report(
                 "No receipt arrived for the reply.",
                 Some("Open the conversation on your phone, and subscribe to all the fields that are listed above."),
@@ -200,6 +204,8 @@ fn missing_message_fix(checked: &Checked, progress: &TestProgress) -> &'static s
         "The channel is shared, so your message may have gone to `upstream`. Try another phone, or raise `share`."
     } else if progress.any_message {
         "Other messages arrived. Run the command again, and send exactly the phrase that it prints."
+    } else if checked.webhook.is_none() {
+        "Check that you wrote to the number in `from`, and that the provider routes it to this account's binds."
     } else {
         "Enter the webhook settings above at the provider, and check that the channel's IDs are those of the \
          account that you wrote to."

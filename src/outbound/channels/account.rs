@@ -40,10 +40,10 @@ pub(super) struct Token {
 }
 
 impl Account {
-    pub(super) fn new(name: &str, config: &Channel, public_url: &str) -> Option<Self> {
-        let Built { adapter, api_url } = adapters::build(name, config)?;
+    pub(super) fn new(name: &str, config: &Channel, public_url: &str) -> Self {
+        let Built { adapter, api_url } = adapters::build(name, config);
         let provider = adapter.provider();
-        Some(Self {
+        Self {
             name: name.to_owned(),
             config: config.clone(),
             public_url: public_url.to_owned(),
@@ -52,7 +52,7 @@ impl Account {
             buckets: Mutex::default(),
             adapter,
             provider,
-        })
+        }
     }
 
     pub(super) fn is_current(&self, config: &Channel, public_url: &str) -> bool {

@@ -19,8 +19,7 @@ impl Built {
     }
 }
 
-/// `None` if this build has no adapter for the channel's kind.
-pub(super) fn build(name: &str, channel: &Channel) -> Option<Built> {
+pub(super) fn build(name: &str, channel: &Channel) -> Built {
     let api = |default: &'static str| channel.api_url.as_deref().unwrap_or(default);
     let meta = |network: Network, account_id: &str, app: &MetaApp, human_agent: bool| {
         Built::new(api(network.api_url()), |api_url| Messenger {
@@ -32,7 +31,7 @@ pub(super) fn build(name: &str, channel: &Channel) -> Option<Built> {
             human_agent,
         })
     };
-    Some(match &channel.provider {
+    match &channel.provider {
         Provider::Open(keys) => Built::new(&keys.url, |url| open_adapter(name, url, keys)),
         Provider::Whatsapp(keys) => Built::new(api(whatsapp::API_URL), |api_url| whatsapp::WhatsApp {
             api_url,
@@ -70,8 +69,8 @@ pub(super) fn build(name: &str, channel: &Channel) -> Option<Built> {
             token: secret(&keys.token),
             token_secret: secret(&keys.token_secret),
         }),
-        Provider::Smpp(_) => return None,
-    })
+        Provider::Smpp(keys) => Built::new("", |_| super::smpp::adapter(keys)),
+    }
 }
 
 fn open_adapter(name: &str, url: String, keys: &config::Open) -> open::Open {

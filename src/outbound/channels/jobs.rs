@@ -11,6 +11,7 @@ use super::account::Token;
 use super::hosts::{Forbidden, Trust};
 use super::transport::{Chunks, interrupted, with_cipher};
 use super::{Account, Channels};
+use crate::center::messaging::ChannelKind;
 
 /// Requests of one attempt.
 const STEPS_MAX: usize = 256;
@@ -74,6 +75,9 @@ impl Channels {
     /// # Errors
     /// The provider could not be reached, or rejected a request.
     pub async fn run(&self, account: &Account, job: &Job) -> Result<Outcome, JobError> {
+        if account.config.kind() == ChannelKind::Smpp && matches!(job, Job::Check) {
+            return self.check_bind(account).await;
+        }
         match self.attempt(account, job).await? {
             Finished::Done(outcome) => Ok(outcome),
             Finished::File(_) => Err(JobError::unexpected()),
@@ -128,7 +132,6 @@ impl Channels {
                     Ok(file) => return Ok(Finished::File(file)),
                     Err(response) => response,
                 },
-                Step::Pdu(_) => return Err(JobError::unexpected()),
                 Step::Done(outcome) => return Ok(Finished::Done(outcome)),
                 Step::Retry(reason) => return Err(JobError { reason, is_temporary: true }),
                 Step::Fail(reason) => return Err(JobError { reason, is_temporary: false }),

@@ -6,6 +6,7 @@
 //! | `jobs`, `transport`, `hosts` | Run an adapter's steps over HTTP, to the allowed hosts only |
 //! | `incoming`, `outgoing` | Convert between the adapters' model and the conversation's |
 //! | `send` | Delivers one part of a message |
+//! | `smpp` | The binds of SMPP channels, and the rows of their long messages |
 //! | `attachments` | Downloads a file that a customer sent |
 //! | `activity` | The latest message and error of each channel, shared by all nodes |
 
@@ -18,6 +19,7 @@ mod incoming;
 mod jobs;
 mod outgoing;
 mod send;
+mod smpp;
 mod transport;
 
 use std::collections::{BTreeMap, HashMap};
@@ -50,6 +52,7 @@ pub struct Channels {
     file_host: Box<dyn FileHost>,
     accounts: Mutex<HashMap<String, Arc<Account>>>,
     activity: ActivityLog,
+    binds: smpp::Binds,
     downloads: Semaphore,
 }
 
@@ -83,6 +86,7 @@ impl Channels {
         file_host: Box<dyn FileHost>,
     ) -> Arc<Self> {
         let channels = Arc::new(Self {
+            binds: smpp::Binds::new(rows.clone()),
             activity: ActivityLog::new(rows, runtime.clone()),
             accounts: Mutex::default(),
             downloads: Semaphore::new(attachments::NODE_DOWNLOADS),
@@ -117,7 +121,7 @@ impl Channels {
         if let Some(known) = accounts.get(name).filter(|known| known.is_current(channel, public_url)) {
             return Ok(known.clone());
         }
-        let account = Arc::new(Account::new(name, channel, public_url).ok_or(NoAccount::NotConfigured)?);
+        let account = Arc::new(Account::new(name, channel, public_url));
         accounts.retain(|name, _| center.channels.contains_key(name));
         accounts.insert(name.to_owned(), account.clone());
         Ok(account)
@@ -132,7 +136,7 @@ impl Channels {
             center.configured_channels().filter(|(_, other)| other.kind() == of.config.kind());
         let found = same_kind.find(|(name, other)| match self.account(center, name) {
             Ok(account) => account.adapter.account() == id,
-            Err(_) => adapters::build(name, other).is_some_and(|built| built.adapter.account() == id),
+            Err(_) => adapters::build(name, other).adapter.account() == id,
         });
         self.account(center, found.ok_or(NoAccount::NotConfigured)?.0)
     }

@@ -2,10 +2,11 @@
 
 use holdfast_channels as adapter;
 use holdfast_channels::{Delivery, ErrorClass, Job, PartBody, render, sms};
+use holdfast_smpp::Segment;
 
 use super::activity::Topic;
 use super::outgoing::conversation_info;
-use super::{Account, Channels, JobError, NoAccount, adapters};
+use super::{Account, Channels, JobError, NoAccount, adapters, smpp};
 use crate::metrics;
 use crate::session::event::DeliveryReason;
 use crate::shard::api::messaging::delivery::{
@@ -20,13 +21,18 @@ impl Channels {
             Err(NoAccount::NotConfigured) => return Outcome::failed(DeliveryReason::Unconfigured),
             Err(NoAccount::Suspended) => return Outcome::retry(DeliveryReason::Credentials),
         };
-        let (delivery, more) = match self.prepare(&account, message).await {
+        let (delivery, segment, more) = match self.prepare(&account, message).await {
             Ok(prepared) => prepared,
             Err(outcome) => return outcome,
         };
-        let (fallback, billed) = (delivery.part.fallback.is_some(), billed(&account, &delivery.part.body));
+        let fallback = delivery.part.fallback.is_some();
+        let billed = if segment.is_some() { 1 } else { billed(&account, &delivery.part.body) };
         let is_template = matches!(delivery.part.body, PartBody::Template { .. });
-        let error = match self.run(&account, &Job::Send(Box::new(delivery))).await {
+        let result = match &segment {
+            Some(segment) => self.submit(&account, &message.address, segment).await,
+            None => self.run(&account, &Job::Send(Box::new(delivery))).await,
+        };
+        let error = match result {
             Ok(adapter::Outcome::Sent { provider_id, await_receipt }) => {
                 self.activity.note(&account.name, Topic::Sent);
                 if account.config.is_paid() {
@@ -46,20 +52,21 @@ impl Channels {
         outcome(error, is_template)
     }
 
-    /// The part to send and whether more follow, or else the outcome of the attempt.
+    /// The part to send, its SMPP segment and whether more follow, or else the outcome of the attempt.
     async fn prepare(
         &self,
         account: &Account,
         message: &OutgoingMessage,
-    ) -> Result<(Delivery, bool), Outcome> {
+    ) -> Result<(Delivery, Option<Segment>, bool), Outcome> {
         let (latest, written_at) = (&message.last_inbound, message.conversation.send_history().last_inbound);
         let conversation = conversation_info(&latest.facts, latest.provider_id.as_deref(), written_at);
         let capabilities = account.adapter.capabilities(&self.context(account), &conversation);
         let parts = render::split(&self.outgoing(account, message).await?, &capabilities);
+        let parts = smpp::requests(account, message, parts);
         let (index, count) = (message.part as usize, parts.len());
         let missing =
             if index == 0 { Outcome::Skipped(DeliveryReason::Unsupported) } else { Outcome::NoMoreParts };
-        let part = parts.into_iter().nth(index).ok_or(missing)?;
+        let (part, segment) = parts.into_iter().nth(index).ok_or(missing)?;
         match self.router.address_flags(&account.name, &message.address).await {
             Ok(flags) if flags.opted_out => return Err(Outcome::failed(DeliveryReason::OptedOut)),
             Ok(_) => {}
@@ -75,7 +82,7 @@ impl Channels {
             human: message.by_agent,
             conversation,
         };
-        Ok((delivery, index + 1 < count))
+        Ok((delivery, segment, index + 1 < count))
     }
 
     /// Sends a typing indicator, if the channel has them. A failure is ignored.

@@ -60,6 +60,13 @@ async fn a_customer_and_an_agent_exchange_text_and_a_file() {
         harness.received(&phone, |message| message.text.ends_with(ANSWER)).await;
         is_sent(harness, &session, &sent["seq"]).await;
 
+        if kind == Kind::Smpp {
+            post("files?name=label.png").text_body(photo(2)).send().await.good();
+            let text = harness.received(&phone, |message| message.text.contains("label.png")).await.text;
+            let url = text.lines().last().expect("a link");
+            assert!(url.starts_with(harness.simulator.url()) && ask("GET", url).raw().await.2 == photo(2));
+            return;
+        }
         phone.send(Action::file("lid.png", "image/png", &photo(1))).await;
         let file = harness.event(&session, |event| event["kind"] == "file").await;
         let link = agent.ask("GET", &format!("/v1/sessions/{session}/files/{}", file["seq"])).send().await;
@@ -79,7 +86,7 @@ async fn a_choice_is_answered_with_a_button_or_its_number() {
         Harness::builder(&Kind::ALL).service_keys("flow = \"topic\"").tables(TOPIC_FLOW).start().await;
     on_every_channel(&harness, async |harness, phone| {
         phone.text("Hello").await;
-        let has_buttons = !matches!(phone.kind(), Kind::Twilio | Kind::X);
+        let has_buttons = !matches!(phone.kind(), Kind::Twilio | Kind::Smpp | Kind::X);
         if has_buttons {
             let offer = harness.received(&phone, |message| !message.choices.is_empty()).await;
             assert!(offer.choices.iter().map(|choice| &choice.title).eq(["An order", "A bill"]), "{offer:?}");
@@ -98,6 +105,11 @@ async fn forged_and_oversized_webhooks_are_rejected_and_unknown_kinds_are_stored
     let harness = Harness::start(&Kind::ALL).await;
     on_every_channel(&harness, async |harness, phone| {
         let (kind, simulator) = (phone.kind(), &harness.simulator);
+        // It has no webhooks.
+        if kind == Kind::Smpp {
+            let url = format!("{}/channels/smpp", harness.node.public());
+            return assert_eq!(ask("POST", &url).json(&json!({})).raw().await.0, 403);
+        }
         let forged = phone.webhook(Action::text("forged")).forged();
         assert_eq!(simulator.post(&forged).await, Some(403), "{kind:?}");
         let mut oversized = phone.webhook(Action::text("oversized"));

@@ -10,5 +10,6 @@ mod resume;
 mod sending;
 mod setup;
 mod sharing;
+mod smpp;
 mod support;
 mod webhooks;

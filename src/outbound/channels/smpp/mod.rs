@@ -1,0 +1,196 @@
+//! Channels of the kind `smpp`. Every node keeps one bind for each, and sends over it segment by segment.
+
+mod receive;
+mod rows;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use holdfast_channels::{CheckReport, ErrorClass, Finding, Outcome, Part, PartBody, Reason, Secret};
+use holdfast_smpp::{Alphabet, Bind, Segment, Settings, Timing};
+use parking_lot::Mutex;
+use rustls::{ClientConfig, RootCertStore};
+use rustls_platform_verifier::ConfigVerifierExt as _;
+use tokio_util::sync::CancellationToken;
+
+use self::receive::Receiver;
+use super::{Account, Channels, JobError};
+use crate::center::Center;
+use crate::center::messaging::{Channel, Provider, ReceiptIds, Smpp, SmsAlphabet};
+use crate::shard::api::messaging::delivery::OutgoingMessage;
+use crate::store::rows::Rows;
+
+/// How often the binds are compared with the configuration, whose secret files change without a new version.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
+/// Spreads the references of one conversation's messages. It is odd, so they repeat only after 256 events.
+const REFERENCE_STEP: u8 = 37;
+
+/// The binds of a node.
+pub(super) struct Binds {
+    rows: Arc<dyn Rows>,
+    /// By channel, with the keys that each was opened with.
+    open: Mutex<BTreeMap<String, (Smpp, Arc<Bind>)>>,
+    stop: CancellationToken,
+}
+
+impl Binds {
+    pub(super) fn new(rows: Arc<dyn Rows>) -> Self {
+        Self { rows, open: Mutex::default(), stop: CancellationToken::new() }
+    }
+
+    fn get(&self, name: &str) -> Result<Arc<Bind>, Reason> {
+        let bind = self.open.lock().get(name).map(|(_, bind)| bind.clone());
+        bind.ok_or_else(|| Reason::new(ErrorClass::Transient, "This node has not opened the bind yet."))
+    }
+
+    /// Unbinds those that `is_outdated` selects, and then forgets them.
+    async fn close(&self, is_outdated: impl Fn(&str, &Smpp) -> bool) {
+        let mut outdated = self.open.lock().clone();
+        outdated.retain(|name, (keys, _)| is_outdated(name, keys));
+        let stops: Vec<_> = outdated.values().map(|(_, bind)| bind.stop()).collect();
+        join_all(stops).await;
+        self.open.lock().retain(|name, _| !outdated.contains_key(name));
+        outdated.keys().for_each(|name| receive::report_disconnected(name, false));
+    }
+}
+
+impl Channels {
+    /// Binds every SMPP channel, and follows the configuration until [`Self::unbind`].
+    pub fn start_binds(self: &Arc<Self>) {
+        let channels = self.clone();
+        self.runtime.spawn(Box::pin(async move {
+            tokio::select! {
+                () = channels.follow_configuration() => {}
+                () = channels.scan_parts() => {}
+                () = channels.binds.stop.cancelled() => {}
+            }
+        }));
+    }
+
+    /// Ends all binds, after their requests in progress.
+    pub async fn unbind(&self) {
+        self.binds.stop.cancel();
+        self.binds.close(|_, _| true).await;
+    }
+
+    /// Why this node has no bind for a channel; `None` if it has one or needs none.
+    #[must_use]
+    pub fn bind_failure(&self, name: &str) -> Option<Reason> {
+        self.binds.get(name).ok()?.failure()
+    }
+
+    /// A changed bind ends before its successor starts, because providers limit their number.
+    async fn follow_configuration(self: &Arc<Self>) {
+        loop {
+            let center = self.router.center();
+            self.binds.close(|name, own| center.channels.get(name).and_then(keys) != Some(own)).await;
+            self.open_binds(&center);
+            self.timeout(REFRESH_INTERVAL, self.router.renewed(center.version)).await;
+        }
+    }
+
+    fn open_binds(self: &Arc<Self>, center: &Center) {
+        let mut open = self.binds.open.lock();
+        for (name, keys) in configured(center) {
+            if open.contains_key(name) || self.binds.stop.is_cancelled() {
+                continue;
+            }
+            let bind = Arc::new(Bind::new(settings(keys)));
+            open.insert(name.clone(), (keys.clone(), bind.clone()));
+            let receiver = Receiver { channels: self.clone(), name: name.clone() };
+            self.runtime.spawn(Box::pin(async move { bind.run(&receiver).await }));
+        }
+    }
+
+    /// The check of `holdfast channel try`.
+    pub(super) async fn check_bind(&self, account: &Account) -> Result<Outcome, JobError> {
+        self.binds.get(&account.name).map_err(classify)?.check().await.map_err(classify)?;
+        let findings = vec![Finding::passed("This node is bound to the SMS center as a transceiver.")];
+        Ok(Outcome::Checked(CheckReport { findings, templates: Vec::new() }))
+    }
+
+    /// Makes one `submit_sm`.
+    pub(super) async fn submit(
+        &self,
+        account: &Account,
+        to: &str,
+        segment: &Segment,
+    ) -> Result<Outcome, JobError> {
+        let adapter = adapter(keys(&account.config).ok_or_else(JobError::unexpected)?);
+        let bind = self.binds.get(&account.name).map_err(classify)?;
+        let id = bind.submit(&adapter.from, to, segment).await.map_err(classify)?;
+        Ok(Outcome::Sent { provider_id: adapter.message_id(&id), await_receipt: None })
+    }
+}
+
+/// One entry for each request of a message. Over SMPP that is each segment of each part, so that every segment
+/// is recorded, retried, rate-limited and matched with its receipt on its own.
+pub(super) fn requests(
+    account: &Account,
+    message: &OutgoingMessage,
+    parts: Vec<Part>,
+) -> Vec<(Part, Option<Segment>)> {
+    let Some(adapter) = keys(&account.config).map(adapter) else {
+        return parts.into_iter().map(|part| (part, None)).collect();
+    };
+    let ([.., session], [.., position]) = (message.conversation.id().0, message.position.0.to_be_bytes());
+    let mut reference = session.wrapping_add(position.wrapping_mul(REFERENCE_STEP));
+    let mut requests = Vec::new();
+    for part in parts {
+        // The channel's capabilities allow nothing else.
+        let PartBody::Text(text) = &part.body else { continue };
+        let segments = adapter.segments(text, reference);
+        requests.extend(segments.into_iter().map(|segment| (part.clone(), Some(segment))));
+        reference = reference.wrapping_add(1);
+    }
+    requests
+}
+
+pub(super) fn adapter(keys: &Smpp) -> holdfast_smpp::Account {
+    holdfast_smpp::Account {
+        from: keys.from.clone(),
+        alphabet: match keys.alphabet {
+            SmsAlphabet::Gsm => Alphabet::Gsm,
+            SmsAlphabet::Latin1 => Alphabet::Latin1,
+        },
+        receipt_ids: match keys.receipt_ids {
+            ReceiptIds::Same => holdfast_smpp::ReceiptIds::Same,
+            ReceiptIds::Decimal => holdfast_smpp::ReceiptIds::Decimal,
+        },
+    }
+}
+
+fn keys(channel: &Channel) -> Option<&Smpp> {
+    if let Provider::Smpp(keys) = &channel.provider { Some(keys) } else { None }
+}
+
+/// The SMPP channels whose secrets this node can read.
+fn configured(center: &Center) -> impl Iterator<Item = (&String, &Smpp)> {
+    center.channels.iter().filter_map(|(name, channel)| Some((name, keys(channel)?)))
+}
+
+fn settings(keys: &Smpp) -> Settings {
+    let (scheme, address) = keys.server.split_once("://").unwrap_or_default();
+    Settings {
+        address: address.to_owned(),
+        tls: (scheme != "smpp").then(|| Arc::new(tls_config())),
+        system_id: keys.system_id.clone(),
+        password: Secret::from(&*keys.password),
+        system_type: keys.system_type.clone(),
+        window: keys.window as usize,
+        timing: Timing::default(),
+    }
+}
+
+/// Trusts the system's root certificates, or no certificate if there are none.
+fn tls_config() -> ClientConfig {
+    let untrusting =
+        |_| ClientConfig::builder().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
+    ClientConfig::with_platform_verifier().unwrap_or_else(untrusting)
+}
+
+fn classify(reason: Reason) -> JobError {
+    JobError { is_temporary: reason.class.is_temporary(), reason }
+}

@@ -1,0 +1,149 @@
+//! One channel's rows of `sms_parts`. Partition keys, hashes and the cipher are part of the storage format.
+
+use std::sync::Arc;
+
+use aws_lc_rs::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
+use bytes::Bytes;
+use holdfast_channels::{InboundEvent, Time};
+use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
+
+use crate::limits;
+use crate::outbound::channels::{Account, Channels};
+use crate::store::contacts::Hasher;
+use crate::store::rows::{Batch, Mutation, Slice, Table};
+
+const TABLE: Table = Table::SmsParts;
+/// The partition and the key of the scan's cursor.
+const CURSOR: &[u8] = b"cursor";
+/// Rows are written once, so their timestamps are constant. That of the cursor is its hour.
+const WRITTEN: i64 = 1;
+const DELETED: i64 = 2;
+/// After a prefix, it is greater than the rest of any key.
+const KEY_END: [u8; 64] = [0xFF; 64];
+/// Each cipher key encrypts one value.
+const NONCE: [u8; 12] = [0; 12];
+
+pub(super) struct ChannelRows<'a> {
+    channels: &'a Channels,
+    account: Arc<Account>,
+    hasher: Hasher,
+}
+
+impl<'a> ChannelRows<'a> {
+    pub(super) fn new(channels: &'a Channels, account: Arc<Account>) -> Self {
+        Self { channels, account, hasher: Hasher::new(&channels.router.secret()) }
+    }
+
+    fn partition(&self, suffix: &[u8]) -> Bytes {
+        [self.account.name.as_bytes(), &[0], suffix].concat().into()
+    }
+
+    fn hour(&self, hour: u64) -> Bytes {
+        self.partition(&hour.to_be_bytes())
+    }
+
+    fn cipher(&self, row: &[u8]) -> Option<(LessSafeKey, Nonce)> {
+        let key = self.hasher.hash("sms part key", &[self.account.name.as_bytes(), row]).to_be_bytes();
+        let key = LessSafeKey::new(UnboundKey::new(&AES_128_GCM, &key).ok()?);
+        Some((key, Nonce::assume_unique_for_key(NONCE)))
+    }
+
+    /// The hour is inverted: at equal timestamps the larger value wins, and so the earlier hour.
+    fn put_cursor(&self, hour: u64, timestamp: i64) -> Mutation {
+        let (partition, value) = (self.partition(CURSOR), Bytes::copy_from_slice(&(!hour).to_be_bytes()));
+        Mutation::Put { table: TABLE, partition, clustering: Bytes::from_static(CURSOR), value, timestamp }
+    }
+
+    fn mutation(&self, change: Change) -> Mutation {
+        match change {
+            Change::Put { hour, key, value } => Mutation::Put {
+                table: TABLE,
+                partition: self.hour(hour),
+                clustering: key.into(),
+                value: value.into(),
+                timestamp: WRITTEN,
+            },
+            Change::Delete { hour, key } => Mutation::Delete {
+                table: TABLE,
+                partition: self.hour(hour),
+                clustering: key.into(),
+                timestamp: DELETED,
+            },
+            Change::DeleteHour(hour) => {
+                Mutation::DeletePartition { table: TABLE, partition: self.hour(hour) }
+            }
+            Change::Advance(hour) => self.put_cursor(hour, i64::try_from(hour).unwrap_or(i64::MAX)),
+        }
+    }
+
+    async fn read_prefix(&self, partition: Bytes, prefix: &[u8]) -> Result<Vec<StoredRow>, Unavailable> {
+        let mut slice = Slice {
+            table: TABLE,
+            partition,
+            from: Bytes::copy_from_slice(prefix),
+            to: Some([prefix, &KEY_END].concat().into()),
+            limit: limits::STORE_PAGE_ROWS,
+            bytes: limits::STORE_PAGE_BYTES,
+            reverse: false,
+        };
+        let mut rows: Vec<StoredRow> = Vec::new();
+        loop {
+            let page = self.channels.binds.rows.read(slice.clone()).await.map_err(|_| Unavailable)?;
+            rows.extend(page.rows.into_iter().map(|row| (row.clustering.into(), row.value.into())));
+            match rows.last().filter(|_| page.more) {
+                Some((last, _)) => slice.from = [&last[..], &[0]].concat().into(),
+                None => return Ok(rows),
+            }
+        }
+    }
+}
+
+impl Host for ChannelRows<'_> {
+    fn now(&self) -> Time {
+        Time(self.channels.runtime.now().0)
+    }
+
+    fn random(&self) -> u64 {
+        self.channels.runtime.random() as u64
+    }
+
+    fn hash(&self, parts: &[&[u8]]) -> u128 {
+        self.hasher.hash("sms part", parts)
+    }
+
+    fn encrypt(&self, key: &[u8], mut value: Vec<u8>) -> Result<Vec<u8>, Unavailable> {
+        let (cipher, nonce) = self.cipher(key).ok_or(Unavailable)?;
+        cipher.seal_in_place_append_tag(nonce, Aad::empty(), &mut value).map_err(|_| Unavailable)?;
+        Ok(value)
+    }
+
+    fn decrypt(&self, key: &[u8], mut value: Vec<u8>) -> Option<Vec<u8>> {
+        let (cipher, nonce) = self.cipher(key)?;
+        Some(cipher.open_in_place(nonce, Aad::empty(), &mut value).ok()?.to_vec())
+    }
+
+    async fn read(&self, hour: u64, prefix: &[u8]) -> Result<Vec<StoredRow>, Unavailable> {
+        self.read_prefix(self.hour(hour), prefix).await
+    }
+
+    async fn cursor(&self) -> Result<Option<u64>, Unavailable> {
+        let Some((_, value)) = self.read_prefix(self.partition(CURSOR), CURSOR).await?.pop() else {
+            return Ok(None);
+        };
+        Ok(Some(!u64::from_be_bytes(value.try_into().map_err(|_| Unavailable)?)))
+    }
+
+    async fn write(&self, changes: Vec<Change>) -> Result<(), Unavailable> {
+        let written = changes.iter().filter_map(|change| match change {
+            Change::Put { hour, .. } => Some(*hour),
+            Change::Delete { .. } | Change::DeleteHour(_) | Change::Advance(_) => None,
+        });
+        let first_cursor = written.min().map(|hour| self.put_cursor(hour, WRITTEN));
+        let mutations = changes.into_iter().map(|change| self.mutation(change)).chain(first_cursor).collect();
+        self.channels.binds.rows.write(Batch { mutations }).await.map_err(|_| Unavailable)
+    }
+
+    async fn submit(&self, event: InboundEvent) -> Result<(), Unavailable> {
+        self.channels.receive(&self.account, event).await.map_err(|_| Unavailable)
+    }
+}
