@@ -1,9 +1,7 @@
 //! The crate through its public interface: a scripted SMS center on loopback, and rows in memory.
 #![expect(clippy::disallowed_methods, reason = "a test runs its tasks on tokio itself")]
 
-#[path = "smpp/bind.rs"]
 mod bind;
-#[path = "smpp/inbox.rs"]
 mod inbox;
 
 use holdfast_smpp::{Account, Alphabet, ReceiptIds};
