@@ -44,6 +44,8 @@ async fn an_echo_confirms_our_message_by_its_text_and_any_other_is_external() {
     let phone = harness.phone(Kind::Instagram, 1);
     phone.text("Hello").await;
     let session = harness.session(&phone).await;
+    // The service's first text must not take the fault.
+    harness.event(&session, |event| event["type"] == "delivery_recorded").await;
     harness.simulator.inject(Kind::Instagram, Fault::Disconnect, 1);
     let seq = harness.reply(&session, "It ships today").await;
     let is_sent = |event: &Value| is(event, "delivery_recorded", seq) && event["outcome"] == "sent";
@@ -52,7 +54,7 @@ async fn an_echo_confirms_our_message_by_its_text_and_any_other_is_external() {
     phone.send(Action::Echo { text: "From the app".into() }).await;
     harness.reply(&session, "Anything else?").await;
     harness.received(&phone, |message| message.text == "Anything else?").await;
-    let texts: Vec<String> = phone.received().into_iter().map(|message| message.text).collect();
+    let texts: Vec<String> = phone.received().into_iter().skip(1).map(|message| message.text).collect();
     assert_eq!(texts, ["It ships today", "From the app", "Anything else?"]);
     let events = harness.events(&session).await;
     let external = events.iter().filter(|event| event["external"] == true).map(|event| &event["text"]);
