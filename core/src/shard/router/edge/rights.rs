@@ -223,3 +223,30 @@ fn customer(who: &Principal) -> Result<(), Denied> {
 fn is_unprivileged(who: &Principal) -> bool {
     who.roles.is_empty() && who.units.is_empty()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::event::DeliveryTarget;
+    use crate::types::{MessageId, PartyId};
+
+    fn is_allowed(by: Actor, act: Act) -> bool {
+        let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new() };
+        PeerRights::Edge.ask(&who, &ActRequest { by, id: MessageId("m".into()), after: None, act }).is_ok()
+    }
+
+    #[test]
+    fn an_edge_may_manage_a_customers_devices_but_not_act_for_a_channel() {
+        let customer = || Actor::Party(PartyId(1));
+        for (name, act) in crate::store::codec::tests::messaging::acts() {
+            assert!(!is_allowed(Actor::System, act.clone()), "{name}");
+            // The session rejects a customer's template.
+            let is_customers = ["send-template", "add-target", "remove-target"].contains(&name);
+            assert_eq!(is_allowed(customer(), act), is_customers, "{name}");
+        }
+        for kind in [TargetKind::Channel, TargetKind::Webhook, TargetKind::Email] {
+            let target = Box::new(DeliveryTarget::new(kind, "name", "address"));
+            assert!(!is_allowed(customer(), Act::AddDeliveryTarget(target)), "{kind:?}");
+        }
+    }
+}
