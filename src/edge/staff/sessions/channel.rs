@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 
+use crate::center::Center;
 use crate::center::messaging::Channel;
 use crate::contact::ChannelAddress;
 use crate::edge::auth::{Session, Staff};
@@ -38,8 +39,7 @@ async fn session_channel(
     let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
     let flags = router.address_flags(name, &state.address).await?;
     let traits = shared.channels.get().and_then(|channels| channels.traits(name, &state.facts));
-    let is_agent = matches!(&caller.who.by,
-        Actor::Staff(agent) if center.agents.get(agent).is_some_and(|agent| !agent.is_bot));
+    let is_agent = is_human(&center, &caller.who.by);
     let (window, now) = (channel.reply_window(), shared.runtime.now());
     let address = ChannelAddress::new(channel.kind(), &state.address);
     let response = SessionChannel {
@@ -62,6 +62,10 @@ async fn session_channel(
         templates: templates(channel, &summary),
     };
     Ok(Json(response).into_response())
+}
+
+fn is_human(center: &Center, by: &Actor) -> bool {
+    matches!(by, Actor::Staff(agent) if center.agents.get(agent).is_some_and(|agent| !agent.is_bot))
 }
 
 /// The templates, with the defaults that the summary's variables can fill in.
