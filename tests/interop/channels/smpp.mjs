@@ -101,7 +101,7 @@ async function startNode(channels) {
   writeFileSync(file("center.toml"), common + channels.join(""));
   const listeners = ["public", "staff", "ops", "peer"].flatMap((name) => [`--${name}`, "127.0.0.1:0"]);
   const options = ["serve", "--data", file("data"), "--center", file("center.toml"), ...listeners];
-  const env = { ...process.env, SSL_CERT_FILE: file("root.pem"), SSL_CERT_DIR: file("none") };
+  const env = { ...process.env, SSL_CERT_FILE: file("root.pem"), HOLDFAST_LOG__LEVEL: "error" };
   const child = spawn(process.env.HOLDFAST_BIN, options, { env, stdio: ["ignore", "ignore", "inherit"] });
   process.on("exit", () => child.kill("SIGKILL"));
   const read = () => {
