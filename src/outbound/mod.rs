@@ -1,7 +1,7 @@
 //! Requests to the bots, webhooks and SMTP server that the configuration names. Every request has a deadline,
 //! every destination its own concurrency limit, and every failed request is logged once. Never decides what
 //! follows from a response, and a conversation never determines a request's host, except among the
-//! allowed Web Push services.
+//! allowed Web Push services and a channel's media hosts.
 
 pub mod bots;
 pub mod channels;

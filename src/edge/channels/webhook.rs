@@ -8,7 +8,7 @@ use std::time::Duration;
 use axum::body::Body;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
-use holdfast_channels::RawRequest;
+use holdfast_channels::{BodyError, RawRequest};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
@@ -72,6 +72,11 @@ async fn serve(channels: &Channels, account: Arc<Account>, request: Request) -> 
         channels.note_bad_signature(&account.name);
         return Err(Code::SignatureBad.into());
     };
+    // Only an authentic body is decompressed.
+    let limit = account.provider.body_limit;
+    if request.decoded_body(limit) == Err(BodyError::TooLarge) {
+        return Err(Problem::too_large("body", limit as u64));
+    }
     let _slot = Slot::acquire(&account.name)?;
     let post = Post { channels, account, context, request };
     let reply = post.submit(batch.events).await?.unwrap_or(batch.response);

@@ -212,11 +212,18 @@ fn missing_message_fix(checked: &Checked, progress: &TestProgress) -> &'static s
     }
 }
 
+/// Providers allow names that a table may not have. The result leaves room for a language.
+fn table_name(name: &str) -> String {
+    let allowed = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' };
+    name.chars().map(allowed).take(56).collect()
+}
+
 /// A template that is approved in several languages gets one table for each.
 fn templates_as_toml(channel: &str, templates: &[(String, String, String)]) -> String {
     let (mut toml, mut keys) = (String::new(), BTreeSet::new());
     for (name, language, text) in templates {
-        let key = if keys.insert(name) { name.clone() } else { format!("{name}-{language}") };
+        let (short, long) = (table_name(name), format!("{}-{}", table_name(name), table_name(language)));
+        let key = if keys.insert(short.clone()) { short } else { long };
         let [channel, key] = [channel, &key].map(toml_edit::Key::new);
         let [name, language, text] = [name, language, text].map(|value| toml::Value::from(value.as_str()));
         toml += &format!(

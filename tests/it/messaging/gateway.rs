@@ -3,6 +3,7 @@
 
 use std::future::ready;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use aws_lc_rs::hmac;
 use axum::Router;
@@ -22,6 +23,7 @@ use holdfast::shard::api::{StaffRouter, Wait};
 use holdfast::shard::fence::CheckPace;
 use holdfast::store::rows::embedded;
 use holdfast_simulator::{Action, Fault, Kind};
+use jsonwebtoken::{EncodingKey, Header};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
@@ -195,9 +197,9 @@ async fn a_batch_is_assigned_by_account_and_keeps_each_customers_order() {
 
 #[tokio::test]
 async fn a_file_is_uploaded_if_the_channel_carries_it_and_is_otherwise_a_link() {
-    let harness = Harness::start(&[Kind::WhatsApp, Kind::Twilio]).await;
+    let harness = Harness::start(&[Kind::WhatsApp, Kind::WeChat]).await;
     let document = [b"%PDF-1.7\n".as_slice(), &[b'x'; 300_000]].concat();
-    for kind in [Kind::WhatsApp, Kind::Twilio] {
+    for kind in [Kind::WhatsApp, Kind::WeChat] {
         let phone = harness.phone(kind, 1);
         phone.text("Send me the invoice").await;
         let path = format!("/v1/sessions/{}/files?id=f&name=invoice.pdf", harness.session(&phone).await);
@@ -250,11 +252,56 @@ async fn a_request_that_was_never_written_is_retried_and_an_unanswered_one_is_un
     assert_eq!(first_outcome(&harness.session(&phone).await).await, "unknown");
 }
 
+#[tokio::test]
+async fn a_large_apple_reply_is_fetched_before_the_response() {
+    let is_first = Arc::new(AtomicBool::new(true));
+    // After one outage, the content has expired, so only the reply's title is left.
+    let api = Mock::start(move |_, _| match is_first.swap(false, Ordering::SeqCst) {
+        true => StatusCode::SERVICE_UNAVAILABLE.into_response(),
+        false => StatusCode::BAD_REQUEST.into_response(),
+    });
+    let api = api.await;
+    let table = format!(
+        "[channel.apple]\nkind = \"apple\"\nservice = \"{SERVICE}\"\nmsp_id = \"msp\"\nbusiness_id = \"biz\"\n\
+         secret = \"a2V5a2V5\"\napi_url = \"{}\"",
+        api.url
+    );
+    let harness = Harness::builder(&[]).tables(&table).start().await;
+    let claims = json!({"aud": "msp", "iat": Real::start().now().0 / 1_000});
+    let token = jsonwebtoken::encode(&Header::default(), &claims, &EncodingKey::from_secret(b"keykey"));
+    let reference = json!({"url": "u", "owner": "o", "signature-base64": "c2ln", "title": "in-title"});
+    let body = json!({"id": "m1", "type": "interactive", "sourceId": "urn:mbid:1", "destinationId": "biz",
+        "interactiveDataRef": reference});
+    let (url, token) = (format!("{}/channels/apple/message", harness.node.public()), token.expect("a token"));
+    for (status, fetches) in [(503, 1), (200, 2)] {
+        assert_eq!(ask("POST", &url).bearer(&token).json(&body).send().await.status, status);
+        assert_eq!(api.requests().iter().filter(|it| it.path.ends_with("preDownload")).count(), fetches);
+    }
+    assert_eq!(inbound_texts(&harness, 1).await, [["in-title"]]);
+}
+
+#[tokio::test]
+async fn an_agents_typing_reaches_the_phone() {
+    let harness = Harness::start(&[Kind::WhatsApp]).await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    phone.text("Hello").await;
+    let session = harness.session(&phone).await;
+    let agent = harness.agent(&session).await;
+    until("the indicator", || async {
+        // An indicator may be dropped, so a desk repeats it.
+        agent.ask("POST", &format!("/v1/sessions/{session}/typing")).json(&json!({"on": true})).send().await;
+        phone.sees_typing().then_some(())
+    })
+    .await;
+}
+
 /// The routes that a node serves to edges, or none while no node is reachable.
 struct Tunnel(Arc<Mutex<Option<Router>>>);
 
 impl FileRelay for Tunnel {
-    fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>> {
+    fn send(&self, mut request: Request) -> Wait<Result<Response, NotRelayed>> {
+        // A connection does not carry the edge's routing state.
+        request.extensions_mut().clear();
         let node = self.0.lock().clone();
         Box::pin(async move {
             node.ok_or(NotRelayed::NoNode)?.oneshot(request).await.map_err(|never| match never {})

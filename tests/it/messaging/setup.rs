@@ -110,10 +110,11 @@ async fn rejected_and_expiring_credentials_are_reported_with_their_fix() {
 #[tokio::test]
 async fn staff_see_the_channels_of_their_units_and_only_admins_try_them() {
     let api = Mock::start(|_, _| StatusCode::OK.into_response()).await;
-    let other = "[unit.other]\n[queue.other]\nunit = \"other\"\n\
+    let other = "[unit.other]\ntitle = \"Other\"\n[queue.other]\nunit = \"other\"\n\
                  [service.other]\nunit = \"other\"\nqueue = \"other\"\nasync = true\n";
     let password = center().lines().find(|line| line.starts_with("password")).expect("a hash").to_owned();
-    let supervisor = format!("[agent.sam]\nunits = [\"demo\"]\nroles = [\"supervisor\"]\n{password}\n");
+    let supervisor =
+        format!("[agent.sam]\nnick = \"Sam\"\nunits = [\"demo\"]\nroles = [\"supervisor\"]\n{password}\n");
     let channel = whatsapp_toml("foreign", APP_SECRET, &api).replace("\"inbox\"", "\"other\"");
     let harness = Harness::builder(&[Kind::Telegram]).tables(other).tables(&channel).tables(&supervisor);
     let harness = harness.start().await;
