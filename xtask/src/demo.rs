@@ -84,7 +84,9 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     let profile = if args.release { "release" } else { "debug" };
     let mut node = Command::new(step::target().join(profile).join("holdfast"));
-    node.args(["serve", "--log-format", "text", "--log-level", "warn", "--data"]);
+    // The simulator's credentials are public, so a warning about each would only hide the URLs.
+    let level = if args.channels { "warn,holdfast_core::shard::config::versions=error" } else { "warn" };
+    node.args(["serve", "--log-format", "text", "--log-level", level, "--data"]);
     node.arg(&data);
     if args.channels {
         return run_with_channels(args, node, &providers::build(profile)?);

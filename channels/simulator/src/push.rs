@@ -73,7 +73,8 @@ impl Simulator {
                 let der = AsDer::<Pkcs8V1Der<'_>>::as_der(&*RSA_KEY).expect("a PKCS #8 key");
                 let account = json!({
                     "type": "service_account", "project_id": PROJECT, "client_email": CLIENT_EMAIL,
-                    "private_key": pem(der.as_ref()), "token_uri": format!("{url}/push/fcm/token"),
+                    "private_key_id": "1", "private_key": pem(der.as_ref()),
+                    "token_uri": format!("{url}/push/fcm/token"),
                 });
                 format!("[push.fcm]\naccount = '{account}'\napi_url = \"{url}/push/fcm\"\n")
             }

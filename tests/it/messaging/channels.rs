@@ -5,12 +5,21 @@ use holdfast_simulator::{Action, Fault, Kind, Phone, Push};
 use serde_json::{Value, json};
 
 use super::support::Harness;
+use crate::support::Customer;
 use crate::support::http::ask;
+use crate::support::node::center;
 use crate::support::wait::until;
-use crate::support::{Agent, Customer};
 
 const QUESTION: &str = "Où est ma commande? <b> & \"]]>\" 📦";
 const ANSWER: &str = "Elle arrive demain <3 & merci 🚚";
+const AGENT: &str = r#"
+[agent.max]
+nick = "Max"
+units = ["demo"]
+roles = ["agent"]
+queues = ["support"]
+capacity = 20
+"#;
 const TOPIC_FLOW: &str = r#"
 [[flow.topic]]
 step = "topic"
@@ -46,8 +55,10 @@ async fn is_sent(harness: &Harness, session: &str, seq: &Value) -> Value {
 
 #[tokio::test]
 async fn a_customer_and_an_agent_exchange_text_and_a_file() {
-    let harness = Harness::start(&Kind::ALL).await;
-    let agent = Agent::sign_in(&harness.node, "ann").await;
+    let center = center();
+    let password = center.lines().find(|line| line.starts_with("password_hash")).expect("a demo agent");
+    let harness = Harness::builder(&Kind::ALL).tables(&format!("{AGENT}{password}")).start().await;
+    let agent = harness.ready_agent("max").await;
     on_every_channel(&harness, async |harness, phone| {
         let kind = phone.kind();
         phone.text(QUESTION).await;
@@ -55,7 +66,7 @@ async fn a_customer_and_an_agent_exchange_text_and_a_file() {
         let events = harness.events(&session).await;
         assert!(events.iter().any(|event| event["text"] == QUESTION), "{kind:?}: {events:#?}");
         let post = |resource: &str| agent.ask("POST", &format!("/v1/sessions/{session}/{resource}"));
-        post("join").json(&json!({"as": "agent"})).send().await.good();
+        harness.accept(&agent, &session).await;
         let sent = post("messages").json(&json!({"text": ANSWER})).send().await.good();
         harness.received(&phone, |message| message.text.ends_with(ANSWER)).await;
         is_sent(harness, &session, &sent["seq"]).await;

@@ -131,8 +131,19 @@ impl Harness {
 
     /// Signs in as `ann`, and accepts the offer of a queued conversation.
     pub async fn agent(&self, session: &str) -> Agent {
-        let agent = Agent::sign_in(&self.node, "ann").await;
+        let agent = self.ready_agent("ann").await;
+        self.accept(&agent, session).await;
+        agent
+    }
+
+    pub async fn ready_agent(&self, name: &str) -> Agent {
+        let agent = Agent::sign_in(&self.node, name).await;
         agent.ask("POST", "/v1/agents/me/state").json(&json!({"state": "ready"})).send().await.good();
+        agent
+    }
+
+    /// Waits for the offer of a conversation, and accepts it.
+    pub async fn accept(&self, agent: &Agent, session: &str) {
         let offer = until("the offer", || async {
             let me = agent.ask("GET", "/v1/agents/me").send().await.good();
             let offer = me["offers"].as_array()?.iter().find(|offer| offer["session"] == session)?;
@@ -140,7 +151,6 @@ impl Harness {
         });
         let path = format!("/v1/offers/{}/accept", offer.await);
         agent.ask("POST", &path).json(&json!({"session": session})).send().await.good();
-        agent
     }
 
     /// Waits for the first matching message on a phone.
