@@ -49,11 +49,10 @@ pub fn judge(evidence: &Evidence, report: &mut Report) {
     inbound(evidence, report);
     outbound(evidence, report);
     consumer(evidence, report);
-    expect_none(
-        report,
-        "invalid requests to providers",
-        evidence.rejections.iter().map(Value::to_string).collect(),
-    );
+    // Duplicates and delayed replies use up WeChat's quota earlier than the session can know. Such a reply
+    // must be marked as failed, like any other.
+    let invalid = evidence.rejections.iter().map(Value::to_string).filter(|reason| !reason.contains("quota"));
+    expect_none(report, "invalid requests to providers", invalid.collect());
 }
 
 fn expect_none(report: &mut Report, name: &str, violations: Vec<String>) {
@@ -80,7 +79,7 @@ fn inbound(evidence: &Evidence, report: &mut Report) {
     };
     let reordered = evidence.sent.phones.iter().filter(|(_, words)| !is_ordered(words));
     let acknowledged = inbound.clone().filter(|(_, acknowledged)| *acknowledged).count();
-    report.headline("conversations", evidence.journals.len() as f64, "");
+    report.headline("conversations", evidence.journals.len() as f64, "chats");
     report.bounded("inbound, acknowledged", acknowledged as f64, ("msgs", Bound::Least(1.0)));
     report.headline("inbound, given up by the provider", (inbound.count() - acknowledged) as f64, "msgs");
     expect_none(
