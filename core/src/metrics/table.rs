@@ -163,8 +163,8 @@ metrics! {
     IDENTIFY_SECONDS = Histogram "holdfast_identify_seconds" [] "seconds"
         "Time that the contact directory took to identify a conversation, including the fence check.";
     CHANNEL_INBOUND = Counter "holdfast_channel_inbound_events_total" ["channel", "outcome"] "events"
-        "Events from a messaging provider by outcome: stored, duplicate, ignored (notices, group chats and \
-         unknown references), blocked, rejected, forwarded (to `upstream`), failed (the provider must redeliver).";
+        "Events from a messaging provider by outcome: stored, duplicate, ignored, blocked, rejected, \
+         forwarded (to `upstream`), failed (to be redelivered).";
     CHANNEL_WEBHOOKS = Counter "holdfast_channel_requests_total" ["channel", "outcome"] "requests"
         "Webhook requests from a messaging provider by outcome: ok, signature_bad, too_large, unavailable.";
     CHANNEL_BILLABLE = Counter "holdfast_channel_billable_messages_total" ["channel"] "messages"

@@ -10,7 +10,8 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 37] = [
+pub const OTHERS: [&str; 42] = [
+    "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
     "BIN",
@@ -24,6 +25,7 @@ pub const OTHERS: [&str; 37] = [
     "CASSANDRA_PASSWORD",
     "CASSANDRA_USER",
     "CASSANDRA_XTASK",
+    "CHANNEL_SAMPLES",
     "CHART_TOOLS",
     "CI_DENY_MINUTES",
     "CONFIG",
@@ -36,16 +38,19 @@ pub const OTHERS: [&str; 37] = [
     "MODEL_SEED",
     "MODEL_TRACES",
     "OPS_URL",
+    "ORACLE_DIR",
     "PHONES",
     "POLLERS",
     "RELEASE",
     "REQUIRE_CASSANDRA",
+    "SIMULATOR_BIN",
     "SIM_BREAK",
     "SIM_FROM",
     "SIM_MINUTES",
     "SIM_MUTATED",
     "SIM_SEED",
     "SIM_SEEDS",
+    "SMS_SEGMENTS",
     "STORM",
     "TEST_SEED",
 ];

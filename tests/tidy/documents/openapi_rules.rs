@@ -11,7 +11,7 @@ use crate::tidy::tree::expect_none;
 /// Released names: `DOCUMENT METHOD PATH OPERATION_ID` and `DOCUMENT schema NAME`.
 const RELEASED: &str = include_str!("../../golden/openapi_names.txt");
 /// Statuses whose responses have no body.
-const EMPTY: [&str; 3] = ["101", "204", "416"];
+const EMPTY: [&str; 4] = ["101", "204", "416", "303"];
 
 fn entries(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()

@@ -10,4 +10,5 @@ mod webhook;
 pub use bot::{AwsKey, Bot, BotProtocol, Dialogflow, Lex, Llm};
 pub use event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 pub use mail::{Mail, OAuthClient};
+pub(in crate::center) use webhook::{RETRY_FOR, RETRY_FOR_DEFAULT};
 pub use webhook::{SigningSecrets, Subscription, Webhook};

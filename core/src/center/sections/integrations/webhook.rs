@@ -2,12 +2,18 @@
 
 use super::credentials::{check_signing_secret, endpoint};
 use super::event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
-use crate::center::reader::formats::{Choice, List, NonEmpty, Reference, TITLE, secret};
+use crate::center::reader::formats::{
+    Choice, Duration, HOUR, List, NonEmpty, Reference, SECOND, TITLE, secret,
+};
 use crate::center::reader::{Section, Table};
-use crate::center::sections::messaging::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::values::Secret;
 use crate::limits;
 use crate::text::normalize::hint;
+
+/// How long a delivery may be retried.
+pub(in crate::center) const RETRY_FOR: Duration = Duration(SECOND..=7 * 24 * HOUR);
+/// The default of `retry_for`, in milliseconds.
+pub(in crate::center) const RETRY_FOR_DEFAULT: u64 = 24 * HOUR;
 
 /// An endpoint that flows call, or that receives events.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

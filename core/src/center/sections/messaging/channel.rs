@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::formats::{RETRY_FOR, RETRY_FOR_DEFAULT, base_url, hosts};
+use super::formats::{base_url, hosts};
 use super::providers::{Apple, Instagram, Messenger, Open, Smpp, Telegram, Twilio, Wechat, Whatsapp, X};
 use crate::center::reader::formats::{Choice, Flag, HOUR, Integer, List, Reference, TITLE, Text, named};
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::sections::flow::formats::template;
 use crate::center::sections::integrations::credentials::{endpoint, token};
+use crate::center::sections::integrations::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::values::Secret;
 use crate::limits;
 use crate::types::Time;
@@ -45,8 +46,8 @@ pub struct Channel {
     /// How long a message is retried before it fails.
     #[key(RETRY_FOR, default = RETRY_FOR_DEFAULT)]
     pub retry_for: u64,
-    /// What happens if it is unknown whether the provider accepted a message: `resend` sends it again and marks
-    /// it as possibly duplicated, and `ask` marks it as failed, so that an agent decides.
+    /// If it is unknown whether the provider accepted a message, `resend` sends it again and marks it as
+    /// possibly duplicated, and `ask` marks it as failed.
     #[key(Choice(&[("resend", OnUnknown::Resend), ("ask", OnUnknown::Ask)]))]
     pub on_unknown: OnUnknown,
     /// The webhook URL of another system that shares this account during a migration.

@@ -1,15 +1,10 @@
 //! Formats that several channel and push keys use.
 
-use crate::center::reader::formats::{Duration, HOUR, List, NonEmpty, SECOND, Scalar, Text};
+use crate::center::reader::formats::{List, NonEmpty, Scalar, Text};
 use crate::center::reader::{Format, Input};
 use crate::center::sections::integrations::credentials::check_url;
 use crate::center::values::Secret;
 use crate::limits;
-
-/// How long a delivery may be retried.
-pub(in crate::center) const RETRY_FOR: Duration = Duration(SECOND..=7 * 24 * HOUR);
-/// The default of `retry_for`, in milliseconds.
-pub(in crate::center) const RETRY_FOR_DEFAULT: u64 = 24 * HOUR;
 
 /// A URL to which paths are appended. A trailing slash is removed.
 pub(super) fn base_url() -> impl Format<Value = String> {

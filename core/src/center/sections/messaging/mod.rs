@@ -12,13 +12,12 @@ pub use providers::{
 };
 pub use push::{Apns, CustomPush, DeriveVapidKey, Fcm, PublicPush, Push, PushContent, WebPush};
 
-pub(super) use self::formats::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::reader::{Format as _, Section};
 
 /// Settings of all channels and notifications.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Messaging {
-    /// The URL at which providers and customers reach the public listener, such as
+    /// Where providers and customers reach the public listener, such as
     /// `https://chat.example.com`. Webhook URLs, file links and resume links start with it.
     #[key(formats::base_url().then(formats::warn_if_unencrypted), required)]
     pub public_url: String,
