@@ -74,6 +74,8 @@ export function ContactPanel({
   const rows = Object.entries(attributes).filter(
     ([key, value]) => !(key === "name" && value === name) && !repeatsIdentifier(key, value, identifiers),
   );
+  // Otherwise, an agent could read any contact by starting a conversation with its address.
+  const isHidden = !profile && problem?.code === "not_allowed" && problem.details.field === "through";
   const canEdit = profile !== null && !readOnly;
   const show = (next: OpenDialog) => () => (dialog.value = next);
   return (
@@ -117,7 +119,8 @@ export function ContactPanel({
           onChange={canEdit ? (change) => void run(() => contact.changeTags(change)) : undefined}
         />
         {conversation && <Links session={conversation.session} revision={conversation.revision} />}
-        <ErrorLine text={error.value || (problem && !readOnly ? problemText(problem) : "")} />
+        {isHidden && !readOnly && <p class="small-text soft">{tContact("notRouted")}</p>}
+        <ErrorLine text={error.value || (problem && !readOnly && !isHidden ? problemText(problem) : "")} />
       </section>
       <Related
         title={tContact("duplicates.title")}

@@ -130,6 +130,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("embedded pages", "center/embedding.mjs"),
             ("notifications and resume links", "center/notify.mjs"),
             ("routing reasons and takeover", "center/supervisor.mjs"),
+            ("channels on the desk", "center/channels.mjs"),
             ("agents and a supervisor", "floor.mjs"),
         ] {
             part(name, &mut script(file))?;

@@ -44,7 +44,7 @@ function C(t) {
 }
 function w() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), D(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, ce(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
@@ -53,12 +53,12 @@ function w() {
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = D(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && O(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = ne(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
 function T(e, t, n, r, i) {
 	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = E(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
 	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,21 +66,21 @@ function T(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), le(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
 	return r;
 }
-function E(e, t, n, r) {
+function ne(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = ne(o, t, n, !1));
 		return t;
 	}
 	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function D(e, t, n, r) {
+function E(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function D(e, t, n, r) {
 	}
 	return -1;
 }
-function ne(e, t, n) {
+function re(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function re(e, t, n, r, i) {
+function ie(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ne(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || ne(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ae(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function re(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function ie(t) {
+function ae(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function ie(t) {
 		}
 	};
 }
-function O(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, b, C, w, T, E, D, ne, re, ie, O, se, k, A, j = n.type;
+function D(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, C, w, T, ne, E, re, ie, ae, D, ce, O, k, A = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof j == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = oe(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof A == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = j.prototype) && f.render, E = (f = j.contextType) && i[f.__c], D = f ? E ? E.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new j(w, D) : (n.__c = g = new S(w, D), g.constructor = j, g.render = ue), E && E.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== y && T && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, D)) {
+			if (w = n.props, T = (f = A.prototype) && f.render, ne = (f = A.contextType) && i[f.__c], E = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new S(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, A.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== y && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, D), T && g.componentDidUpdate && g.__h.push(function() {
+				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(y, b, C);
 				});
-			} else T && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = D, g.props = w, g.__P = t, g.__g &= -5, ne = e.__r, re = T ? 1 : 25;
+			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
 			do
-				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --re);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && le(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ie, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, re && re(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --ie);
+			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ae = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && ue(e, e);
+			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
-						for (; k < o.length; k++) if (A = o[k]) {
-							if (o[k] = null, O) {
-								if (A == se) break;
+						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
+						for (; O < o.length; O++) if (k = o[O]) {
+							if (o[O] = null, D) {
+								if (k == ce) break;
 							} else {
-								if (A.nodeType != 8) break;
-								A.data.startsWith("$s") && (se = ae(O = A));
+								if (k.nodeType != 8) break;
+								k.data.startsWith("$s") && (ce = oe(D = k));
 							}
 						}
 					}
-					if (!O) {
+					if (!D) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						O = c;
+						D = c;
 					}
-					(f = ae(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = oe(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || oe(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || se(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function ae(e, t) {
+function oe(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function ae(e, t) {
 		t && t.push(e);
 	}
 }
-function oe(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(oe));
+function se(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
 }
-function se(t, n, r) {
-	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
+function ce(t, n, r) {
+	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,7 +198,7 @@ function se(t, n, r) {
 		}
 	});
 }
-function ce(t, n, r, i, a, o, s, c, l, u) {
+function le(t, n, r, i, a, o, s, c, l, u) {
 	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
 	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
@@ -212,22 +212,22 @@ function ce(t, n, r, i, a, o, s, c, l, u) {
 	}
 	if (T) {
 		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
-		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || re(t, d, null, y, a);
-		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || re(t, d, y, C[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || re(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, C[d], a));
+		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ie(t, d, null, y, a);
+		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || ie(t, d, y, C[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ie(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, C[d], a));
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function k(t, n, r, i) {
+function O(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function le(t, n, r) {
+function ue(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,10 +235,10 @@ function le(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = ae(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function ue(e, t, n) {
+function de(e, t, n) {
 	return this.constructor(e, n);
 }
 e = { __e: function(e, t, n, r) {
@@ -262,91 +262,91 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var A, j, de, fe = Object.is, pe = 0, me = [], he = [], M = e, ge = M.__r, _e = M.diffed, et = M.__c, tt = M.unmount;
-function nt(e) {
-	var t = A++;
-	M.__h && M.__h(j, t, pe || e), pe = 0;
-	var n = j.__H || (j.__H = {
+var k, A, fe, pe = Object.is, me = 0, he = [], ge = [], j = e, _e = j.__r, et = j.diffed, tt = j.__c, nt = j.unmount;
+function rt(e) {
+	var t = k++;
+	j.__h && j.__h(A, t, me || e), me = 0;
+	var n = A.__H || (A.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function N(e, t) {
-	var n = nt(3);
-	!M.__s && ft(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+function M(e, t) {
+	var n = rt(3);
+	!j.__s && mt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
 }
-function rt(e, t) {
-	var n = nt(4);
-	!M.__s && ft(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+function it(e, t) {
+	var n = rt(4);
+	!j.__s && mt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
 }
-function P(e) {
-	return pe = 5, F(function() {
+function N(e) {
+	return me = 5, at(function() {
 		return { current: e };
 	}, []);
 }
-function F(e, t) {
-	var n = nt(7);
-	return ft(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function at(e, t) {
+	var n = rt(7);
+	return mt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function it() {
-	for (var e = nt(11), t = j.__v; !e.__;) {
+function ot() {
+	for (var e = rt(11), t = A.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function at(e) {
+function st(e) {
 	for (var t, n = [], r = function() {
 		try {
-			ut(t);
+			ft(t);
 		} catch (r) {
-			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = he.shift();) r();
-	he = n;
+	}; t = ge.shift();) r();
+	ge = n;
 }
-function ot() {
+function ct() {
 	var e;
 	do
-		for (at(1); e = me.shift();) {
+		for (st(1); e = he.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(ut), t.__h.some(dt), t.__h = [];
+				t.__h.some(ft), t.__h.some(pt), t.__h = [];
 			} catch (n) {
-				t.__h = [], M.__e(n, e.__v);
+				t.__h = [], j.__e(n, e.__v);
 			}
 		}
-	while (he.length);
+	while (ge.length);
 }
-M.__k = at, M.__r = function(e) {
-	ge && ge(e);
-	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(ut), n.__h.some(dt)), n.__h = [], n.__.some(function(e) {
-		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), j = t, A = 0;
-}, M.diffed = function(e) {
+j.__k = st, j.__r = function(e) {
 	_e && _e(e);
+	var t = e.__c, n = t.__H;
+	n && (A == t ? t.__h = [] : (n.__h.some(ft), n.__h.some(pt)), n.__h = [], n.__.some(function(e) {
+		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
+	})), A = t, k = 0;
+}, j.diffed = function(e) {
+	et && et(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && lt(me.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && dt(he.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), j = null;
-}, M.__c = function(e, t) {
+	})), A = null;
+}, j.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(ut), e.__h = e.__h.filter(function(e) {
-				return !e.__ || dt(e);
+			e.__h.some(ft), e.__h = e.__h.filter(function(e) {
+				return !e.__ || pt(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), et && et(e, t);
-}, M.unmount = function(e) {
-	tt && tt(e);
+	}), tt && tt(e, t);
+}, j.unmount = function(e) {
+	nt && nt(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -355,52 +355,52 @@ M.__k = at, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, lt(he.push(r));
-			} else ut(r);
+				r.__P = n, dt(ge.push(r));
+			} else ft(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && M.__e(t, r.__v));
+	}), r.__H = void 0, t && j.__e(t, r.__v));
 };
-var st = typeof requestAnimationFrame == "function";
-function ct(e) {
-	var t = function() {
-		clearTimeout(n), st && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = st && requestAnimationFrame(t);
-}
-function lt(e) {
-	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || ct)(ot);
-}
+var lt = typeof requestAnimationFrame == "function";
 function ut(e) {
+	var t = function() {
+		clearTimeout(n), lt && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = lt && requestAnimationFrame(t);
+}
+function dt(e) {
+	e != 1 && fe == j.requestAnimationFrame || ((fe = j.requestAnimationFrame) || ut)(ct);
+}
+function ft(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function dt(e) {
+function pt(e) {
 	e.__c = e.__();
 }
-function ft(e, t) {
+function mt(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !fe(t, e[n]);
+		return !pe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var pt = Symbol.for("preact-signals");
-function mt() {
-	if (L > 1) L--;
+var ht = Symbol.for("preact-signals");
+function gt() {
+	if (F > 1) F--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = an;
-			for (an = void 0; e !== void 0;) {
+			var e = sn;
+			for (sn = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); en !== void 0;) {
-			var n = en;
-			for (en = void 0, tn++; n !== void 0;) {
+		})(); nn !== void 0;) {
+			var n = nn;
+			for (nn = void 0, rn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && cn(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && un(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function mt() {
 				n = r;
 			}
 		}
-		if (tn = 0, L--, t) throw e;
+		if (rn = 0, F--, t) throw e;
 	}
 }
-function ht(e) {
-	if (L > 0) return e();
-	rn = ++nn, L++;
-	try {
-		return e();
-	} finally {
-		mt();
-	}
-}
-var gt, I = void 0;
 function _t(e) {
-	var t = I, n = gt;
-	gt = I = void 0;
+	if (F > 0) return e();
+	on = ++an, F++;
 	try {
 		return e();
 	} finally {
-		I = t, gt = n;
+		gt();
 	}
 }
-var en = void 0, L = 0, tn = 0, nn = 0, rn = 0, an = void 0, on = 0;
-function sn(e) {
-	if (I !== void 0) {
+var en, P = void 0;
+function tn(e) {
+	var t = P, n = en;
+	en = P = void 0;
+	try {
+		return e();
+	} finally {
+		P = t, en = n;
+	}
+}
+var nn = void 0, F = 0, rn = 0, an = 0, on = 0, sn = void 0, cn = 0;
+function ln(e) {
+	if (P !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== I) return t = {
+		if (t === void 0 || t.t !== P) return t = {
 			i: 0,
 			S: e,
-			p: I.s,
+			p: P.s,
 			n: void 0,
-			t: I,
+			t: P,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, I.s !== void 0 && (I.s.n = t), I.s = t, e.n = t, 32 & I.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = I.s, t.n = void 0, I.s.n = t, I.s = t), t;
+		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
 	}
 }
-function R(e, t) {
+function I(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-R.prototype.brand = pt, R.prototype.h = function() {
+I.prototype.brand = ht, I.prototype.h = function() {
 	return !0;
-}, R.prototype.S = function(e) {
+}, I.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? _t(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? tn(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, R.prototype.U = function(e) {
+}, I.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && _t(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && tn(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, R.prototype.subscribe = function(e) {
+}, I.prototype.subscribe = function(e) {
 	var t = this;
-	return B(function() {
+	return R(function() {
 		var n = t.value;
-		_t(function() {
+		tn(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, R.prototype.valueOf = function() {
+}, I.prototype.valueOf = function() {
 	return this.value;
-}, R.prototype.toString = function() {
+}, I.prototype.toString = function() {
 	return this.value + "";
-}, R.prototype.toJSON = function() {
+}, I.prototype.toJSON = function() {
 	return this.value;
-}, R.prototype.peek = function() {
+}, I.prototype.peek = function() {
 	var e = this;
-	return _t(function() {
+	return tn(function() {
 		return e.value;
 	});
-}, Object.defineProperty(R.prototype, "value", {
+}, Object.defineProperty(I.prototype, "value", {
 	get: function() {
-		var e = sn(this);
+		var e = ln(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (tn > 100) throw Error("Cycle detected");
+			if (rn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				L !== 0 && tn === 0 && e.l !== rn && (e.l = rn, an = {
+				F !== 0 && rn === 0 && e.l !== on && (e.l = on, sn = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: an
+					o: sn
 				});
 			}
-			this.v = e, this.i++, on++, L++;
+			this.v = e, this.i++, cn++, F++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				mt();
+				gt();
 			}
 		}
 	}
 });
-function z(e, t) {
-	return new R(e, t);
+function L(e, t) {
+	return new I(e, t);
 }
-function cn(e) {
+function un(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function ln(e) {
+function dn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,86 +528,86 @@ function ln(e) {
 		}
 	}
 }
-function un(e) {
+function fn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function dn(e, t) {
-	R.call(this, void 0, t), this.x = e, this.s = void 0, this.g = on - 1, this.f = 4;
+function pn(e, t) {
+	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = cn - 1, this.f = 4;
 }
-dn.prototype = new R(), dn.prototype.h = function() {
+pn.prototype = new I(), pn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === on)) return !0;
-	if (this.g = on, this.f |= 1, this.i > 0 && !cn(this)) return this.f &= -2, !0;
-	var e = I;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === cn)) return !0;
+	if (this.g = cn, this.f |= 1, this.i > 0 && !un(this)) return this.f &= -2, !0;
+	var e = P;
 	try {
-		ln(this), I = this;
+		dn(this), P = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return I = e, un(this), this.f &= -2, !0;
-}, dn.prototype.S = function(e) {
+	return P = e, fn(this), this.f &= -2, !0;
+}, pn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	R.prototype.S.call(this, e);
-}, dn.prototype.U = function(e) {
-	if (this.t !== void 0 && (R.prototype.U.call(this, e), this.t === void 0)) {
+	I.prototype.S.call(this, e);
+}, pn.prototype.U = function(e) {
+	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, dn.prototype.N = function() {
+}, pn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(dn.prototype, "value", { get: function() {
+}, Object.defineProperty(pn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = sn(this);
+	var e = ln(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function fn(e, t) {
-	return new dn(e, t);
+function mn(e, t) {
+	return new pn(e, t);
 }
-function pn(e) {
+function hn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		L++;
-		var n = I;
-		I = void 0;
+		F++;
+		var n = P;
+		P = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, gn(e), t;
 		} finally {
-			I = n, mt();
+			P = n, gt();
 		}
 	}
 }
-function mn(e) {
+function gn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, pn(e);
+	e.s = void 0, hn(e);
 }
-function hn(e) {
-	if (I !== this) throw Error("Out-of-order effect");
-	un(this), I = e, this.f &= -2;
+function _n(e) {
+	if (P !== this) throw Error("Out-of-order effect");
+	fn(this), P = e, this.f &= -2;
 	try {
-		8 & this.f && mn(this);
+		8 & this.f && gn(this);
 	} finally {
-		mt();
+		gt();
 	}
 }
-function gn(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, gt && gt.push(this);
+function er(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, en && en.push(this);
 }
-gn.prototype.c = function() {
+er.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ gn.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, gn.prototype.S = function() {
+}, er.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, pn(this), ln(this), L++;
-	var e = I;
-	return I = this, hn.bind(this, e);
-}, gn.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = en, en = this);
-}, gn.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
-}, gn.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, hn(this), dn(this), F++;
+	var e = P;
+	return P = this, _n.bind(this, e);
+}, er.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = nn, nn = this);
+}, er.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || gn(this);
+}, er.prototype.dispose = function() {
 	this.d();
 };
-function B(e, t) {
-	var n = new gn(e, t);
+function R(e, t) {
+	var n = new er(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function B(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
-B(function() {
-	_n = this.N;
+var tr, nr, rr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ir = [];
+R(function() {
+	tr = this.N;
 })();
-function rr(t, n) {
+function ar(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ir(e) {
-	if (er) {
-		var t = er;
-		er = void 0, t();
+function or(e) {
+	if (nr) {
+		var t = nr;
+		nr = void 0, t();
 	}
-	er = e && e.S();
+	nr = e && e.S();
 }
-function ar(e) {
-	var t = this, r = e.data, i = V(r);
+function sr(e) {
+	var t = this, r = e.data, i = z(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = F(function() {
+	var a = at(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = fn(function() {
+		var a = mn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = fn(function() {
+		}), o = mn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = B(function() {
-			if (this.N = lr, o.value) {
+		}), s = R(function() {
+			if (this.N = dr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function ar(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
+sr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ar
+		value: sr
 	},
 	props: {
 		configurable: !0,
@@ -700,35 +700,35 @@ ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), rr("__b", function(e, t) {
-	if (ir(), typeof t.type == "string") {
+}), ar("__b", function(e, t) {
+	if (or(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof R && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), rr("__r", function(e, t) {
+}), ar("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		ir();
+		or();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return B(function() {
+			return R(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				rr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), ir(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), or(n);
 	}
-}), rr("__e", function(e, t, n, r) {
-	ir(), e(t, n, r);
-}), rr("diffed", function(e, t) {
-	ir();
+}), ar("__e", function(e, t, n, r) {
+	or(), e(t, n, r);
+}), ar("diffed", function(e, t) {
+	or();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = or(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = cr(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function or(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = z(n);
+function cr(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: B(function() {
-			this.N = lr;
+		d: R(function() {
+			this.N = dr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-rr("unmount", function(e, t) {
+ar("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ rr("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), rr("__k", function(e) {
-	return _t(e);
-}), rr("__h", function(e, t, n, r) {
+}), ar("__k", function(e) {
+	return tn(e);
+}), ar("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,26 +802,26 @@ rr("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function V(e, t) {
-	return F(function() {
-		return z(e, t);
+function z(e, t) {
+	return at(function() {
+		return L(e, t);
 	}, []);
 }
-var sr = function(e) {
+var lr = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function cr() {
-	ht(function() {
-		for (var e; e = nr.shift();) _n.call(e);
+function ur() {
+	_t(function() {
+		for (var e; e = ir.shift();) tr.call(e);
 	});
 }
-function lr() {
-	nr.push(this) === 1 && (e.requestAnimationFrame || sr)(cr);
+function dr() {
+	ir.push(this) === 1 && (e.requestAnimationFrame || lr)(ur);
 }
 // src/i18n/customer/en.ts
-var ur = {
+var fr = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -918,16 +918,16 @@ var ur = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, H = z("en"), dr = [
+}, B = L("en"), pr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], fr = [], pr = (e) => `⁨${e}⁩`;
-function mr(e, t, { count: n = 0 }) {
+], mr = [], hr = (e) => `⁨${e}⁩`;
+function gr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function hr(e, t) {
+function _r(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -935,14 +935,14 @@ function hr(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var gr = (function() {
+var ei = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), _r = function(e, t) {
+})(), ti = function(e, t) {
 	return new URL(e, t).href;
-}, ei = {}, ti = {}, ni = function(e) {
+}, ni = {}, ri = {}, ii = function(e) {
 	return e.pathname.endsWith(".css");
-}, ri = function(e, t, n) {
+}, ai = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -955,7 +955,7 @@ var gr = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, U = function(e, t, n) {
+}, V = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -969,9 +969,9 @@ var gr = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = _r(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ni(i);
-			return ri(ei, i.href, () => {
+			t = ti(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ii(i);
+			return ai(ni, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -983,12 +983,12 @@ var gr = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ti[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ri[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : gr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ti[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ei, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ri[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ti[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ri[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1003,24 +1003,24 @@ var gr = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ii = {
-	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => U(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => U(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => U(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => U(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => U(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
-}, ai = ["en", ...Object.keys(ii)], W = function(e, t = {}) {
-	let n = z({
+}, oi = {
+	ar: () => V(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => V(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => V(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => V(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => V(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => V(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => V(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => V(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => V(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => V(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => V(() => import("./customer-zh.js"), [], import.meta.url)
+}, si = ["en", ...Object.keys(oi)], H = function(e, t = {}) {
+	let n = L({
 		code: "en",
 		texts: e
 	});
-	return fr.push(async (r) => {
+	return mr.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1036,25 +1036,25 @@ var gr = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? mr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? gr(o, i, r) : String(o), r, i);
 	};
-}(ur, ii), oi = [
+}(fr, oi), ci = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function si(e) {
+function li(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: oi[t] ?? "byte",
+		unit: ci[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(H.value, r).format(n);
+	return new Intl.NumberFormat(B.value, r).format(n);
 }
 // src/i18n/errors.ts
-var ci = {
+var ui = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1079,83 +1079,83 @@ var ci = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, li = ({ code: e, limit: t = 0 }) => W(e && ci[e] || "refused.other", { size: si(t) }), ui = new Map();
-function di(e, t) {
-	let n = `${H.value} ${e}`, r = ui.get(n);
+}, di = ({ code: e, limit: t = 0 }) => H(e && ui[e] || "refused.other", { size: li(t) }), fi = new Map();
+function pi(e, t) {
+	let n = `${B.value} ${e}`, r = fi.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(H.value, t);
-	return ui.set(n, i), i;
+	let i = new Intl.DateTimeFormat(B.value, t);
+	return fi.set(n, i), i;
 }
-var G = (e) => di("time", {
+var U = (e) => pi("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), fi = (e) => di("full", {
+}).format(new Date(e)), mi = (e) => pi("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function pi(e, t) {
+function hi(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function mi(e, t = Date.now()) {
-	let n = pi(e, t);
+function gi(e, t = Date.now()) {
+	let n = hi(e, t);
 	if (n === 0 || n === 1) return function(e) {
-		let t = new Intl.RelativeTimeFormat(H.value, { numeric: "auto" }).format(e, "day");
-		return t.charAt(0).toLocaleUpperCase(H.value) + t.slice(1);
+		let t = new Intl.RelativeTimeFormat(B.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(B.value) + t.slice(1);
 	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return di(r ? "day" : "year", r ? i : {
+	return pi(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/transport/base.ts
-var hi = import.meta.url, gi = new URL("..", hi);
-function _i() {
+var _i = import.meta.url, ea = new URL("..", _i);
+function W() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ea = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ta = (e) => new Promise((t) => setTimeout(t, e)), na = {
+var ta = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), na = (e) => new Promise((t) => setTimeout(t, e)), ra = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (na.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (ra.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + na.skew;
+		return Date.now() + ra.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - na.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - ra.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function ra(e) {
+function ia(e) {
 	"@babel/helpers - typeof";
-	return ra = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return ia = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, ra(e);
+	}, ia(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ia(e, t) {
-	if (ra(e) != "object" || !e) return e;
+function aa(e, t) {
+	if (ia(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (ra(r) != "object") return r;
+		if (ia(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function K(e, t, n) {
+function G(e, t, n) {
 	return (t = function(e) {
-		var t = ia(e, "string");
-		return ra(t) == "symbol" ? t : t + "";
+		var t = aa(e, "string");
+		return ia(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1164,17 +1164,17 @@ function K(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var aa = (e) => e === 0 || e === 429 || e >= 500, oa = class extends Error {
+var oa = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), K(this, "status", void 0), K(this, "code", void 0), K(this, "details", void 0), K(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return aa(this.status);
+		return oa(this.status);
 	}
 };
 function sa(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, gi);
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ea);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
 async function ca(e, t = {}) {
@@ -1191,9 +1191,9 @@ async function ca(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new oa(0);
+		throw new K(0);
 	}
-	na.sync(c.headers.get("Date"));
+	ra.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1202,15 +1202,15 @@ async function ca(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new oa(c.status, u, c.headers.get("Retry-After"));
+	throw new K(c.status, u, c.headers.get("Retry-After"));
 }
 var q = ca;
 async function la(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof oa) || !e.retryable) throw e;
-		t(e), await ta(Math.max(e.retryAfterMs, ea(n)));
+		if (!(e instanceof K) || !e.retryable) throw e;
+		t(e), await na(Math.max(e.retryAfterMs, ta(n)));
 	}
 }
 // src/transport/socket.ts
@@ -1225,7 +1225,7 @@ var ua = {
 	longest: 3e3
 }, pa = class {
 	constructor(e) {
-		K(this, "lastReceivedAt", 0), K(this, "options", void 0), K(this, "socket", null), K(this, "opened", !1), K(this, "stopped", !1), K(this, "attempt", 0), K(this, "lastActiveAt", Date.now()), K(this, "pingSentAt", 0), K(this, "pongTimeout", da.first), K(this, "pingTimer", void 0), K(this, "connectTimer", void 0), K(this, "retryTimer", null), K(this, "wake", () => {
+		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", da.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
@@ -1256,7 +1256,7 @@ var ua = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), gi);
+		let e = new URL(this.options.path(), ea);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1286,7 +1286,7 @@ var ua = {
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ea(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ta(this.attempt) + this.idleDelay()));
 	}
 }, ma = 3e3, ha = (e) => `${e.seq} ${e.at} ${e.type}`, ga = 0;
 function _a() {
@@ -1294,7 +1294,7 @@ function _a() {
 }
 var eo = class {
 	constructor(e) {
-		K(this, "seq", 0), K(this, "outbox", void 0), K(this, "live", !1), K(this, "options", void 0), K(this, "knownSeq", void 0), K(this, "inFlight", null), K(this, "fingerprints", new Map()), K(this, "unverified", !1), K(this, "verifyFailed", !1), K(this, "verifyTimer", void 0), K(this, "slowTimer", void 0), this.options = e;
+		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1316,7 +1316,7 @@ var eo = class {
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? _i()
+			id: e.id ?? W()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
@@ -1349,7 +1349,7 @@ var eo = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		aa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		oa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	rewind() {
 		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1400,7 +1400,7 @@ var no = {
 	close: "POST /v1/sessions/{session}/close"
 }, ro = class {
 	constructor(e) {
-		K(this, "options", void 0), K(this, "socket", void 0), K(this, "polling", !1), K(this, "stopped", !1);
+		G(this, "options", void 0), G(this, "socket", void 0), G(this, "polling", !1), G(this, "stopped", !1);
 		let { thread: t, onState: n, onEnd: r } = e;
 		this.options = e, this.socket = new pa({
 			path: () => `v1/sessions/${e.session}/ws?from=${t.resume()}`,
@@ -1436,7 +1436,7 @@ var no = {
 		e.typing ? this.options.onTyping(e.typing) : to(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return ta(3e4).then(() => !0);
+		if (this.polling) return na(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1446,7 +1446,7 @@ var no = {
 		return this.poll(), !0;
 	}
 	stopIfFatal(e) {
-		return !(e instanceof oa) || ![
+		return !(e instanceof K) || ![
 			401,
 			403,
 			404,
@@ -1476,7 +1476,7 @@ var no = {
 				await this.fetch(20), e = 0;
 			} catch (n) {
 				if (this.stopIfFatal(n)) return;
-				e += 1, t("reconnecting"), await ta(ea(e));
+				e += 1, t("reconnecting"), await na(ta(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1494,7 +1494,7 @@ var no = {
 				id: a
 			});
 		} catch (e) {
-			if (!a || !(e instanceof oa)) return;
+			if (!a || !(e instanceof K)) return;
 			let { status: t, code: n, message: i, retryAfterMs: o } = e;
 			r.reject({
 				...e.details,
@@ -1522,7 +1522,7 @@ function io() {
 }
 var ao = class {
 	constructor(e, t) {
-		K(this, "prefix", void 0), K(this, "area", void 0), this.prefix = t;
+		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
@@ -1647,24 +1647,24 @@ var X = (e) => ({ size: t, mirror: n, class: r }) => Y("svg", {
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), as = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), os = X(() => Y(x, { children: [Y("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Y("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), ss = X(() => Y("path", {
+}), as = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), os = X(() => Y("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), cs = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ls = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), us = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ds = X(() => Y(x, { children: [Y("circle", {
+})), ss = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), cs = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ls = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), us = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), fs = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ps = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ms = X(() => Y(x, { children: [Y("circle", {
+}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), ds = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), fs = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ps = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), hs = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), gs = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), _s = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), ec = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), tc = X(() => Y(x, { children: [Y("rect", {
+}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ms = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), hs = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), gs = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), _s = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ec = X(() => Y(x, { children: [Y("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), nc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), rc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), tc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), nc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
 function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1685,8 +1685,8 @@ function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Y(r, {}), a]
 	});
 }
-function ic({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function rc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = ot(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1735,7 +1735,7 @@ function ic({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function ac({ name: e, highlighted: t, icon: n, class: r }) {
+function ic({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Y("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1744,13 +1744,13 @@ function ac({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/conversation/composer/typing.ts
-var oc = 1e3, sc = 5e3, cc = class {
+var ac = 1e3, oc = 5e3, sc = class {
 	constructor(e) {
-		K(this, "notify", void 0), K(this, "sentAt", -1e3), K(this, "isOn", !1), K(this, "idleTimer", void 0), K(this, "sendTimer", void 0), this.notify = e;
+		G(this, "notify", void 0), G(this, "sentAt", -1e3), G(this, "isOn", !1), G(this, "idleTimer", void 0), G(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), sc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + oc - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), oc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + ac - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1758,15 +1758,15 @@ var oc = 1e3, sc = 5e3, cc = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, lc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function uc(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
+}, cc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function lc(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = N(null), l = N(r);
 	l.current = r;
-	let u = F(() => new cc((e, t) => l.current?.(e, t)), []), d = t.value;
-	rt(() => {
+	let u = at(() => new sc((e, t) => l.current?.(e, t)), []), d = t.value;
+	it(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), lc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), cc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), M(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -1786,8 +1786,8 @@ function uc(e) {
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? W("write.label"),
-				placeholder: e.hint ?? W("write.hint"),
+				"aria-label": e.label ?? H("write.label"),
+				placeholder: e.hint ?? H("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1804,42 +1804,42 @@ function uc(e) {
 			o ?? Y(Z, {
 				type: "submit",
 				primary: !0,
-				iconLabel: W("write.send"),
-				icon: ec,
+				iconLabel: H("write.send"),
+				icon: _s,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var dc = new Map(), fc = new ao("sessionStorage", "holdfast.tab.");
-function pc(e, t) {
-	let n = e.prefix + t, r = dc.get(n);
+var uc = new Map(), dc = new ao("sessionStorage", "holdfast.tab.");
+function fc(e, t) {
+	let n = e.prefix + t, r = uc.get(n);
 	if (r) return r;
-	let i = z(fc.get(n) ?? e.get(t) ?? "");
-	return B(() => {
-		fc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), dc.set(n, i), i;
+	let i = L(dc.get(n) ?? e.get(t) ?? "");
+	return R(() => {
+		dc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), uc.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function mc({ type: e, items: t }) {
+function pc({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function hc(e, { picked: t = [], values: n = {} }) {
-	let r = mc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function mc(e, { picked: t = [], values: n = {} }) {
+	let r = pc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function gc(e, { items: t }) {
+function hc(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function _c(e, t) {
+function gc(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1848,13 +1848,13 @@ function _c(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var el = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, tl = String.raw`\p{sc=Latin}\d`, nl = `[${tl}-]{1,63}`, rl = String.raw`[${tl}][${tl}._%+'-]{0,63}@(?:${nl}\.){1,8}\p{sc=Latin}{2,24}`, il = RegExp(`(${el})|${rl}`, "giu"), al = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ol = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${al}`, "iu"), sl = 200, cl = {
+var _c = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, el = String.raw`\p{sc=Latin}\d`, tl = `[${el}-]{1,63}`, nl = String.raw`[${el}][${el}._%+'-]{0,63}@(?:${tl}\.){1,8}\p{sc=Latin}{2,24}`, rl = RegExp(`(${_c})|${nl}`, "giu"), il = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, al = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${il}`, "iu"), ol = 200, sl = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function ll(e) {
-	let t = ol.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function cl(e) {
+	let t = al.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1862,12 +1862,12 @@ function ll(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : cl[r] && i.pop()?.bracket !== cl[r] && (n = t);
+		}) : sl[r] && i.pop()?.bracket !== sl[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function ul(e) {
+function ll(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1879,41 +1879,41 @@ function ul(e) {
 		return null;
 	}
 }
-var dl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, fl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, pl = (e) => new URL(ul(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function ml(e, t) {
+var ul = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, dl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, fl = (e) => new URL(ll(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function pl(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(rl, "gu"))?.some((e) => e !== o)) return !0;
-	let s = pl(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && hl(a).some((e) => typeof e != "string" && pl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(dl) ?? []).some((e) => !fl.test(e) && !`.${s}`.endsWith(`.${pl(`https://${e}`)}`));
+	if (i && a.match(new RegExp(nl, "gu"))?.some((e) => e !== o)) return !0;
+	let s = fl(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && ml(a).some((e) => typeof e != "string" && fl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(ul) ?? []).some((e) => !dl.test(e) && !`.${s}`.endsWith(`.${fl(`https://${e}`)}`));
 }
-function hl(e) {
+function ml(e) {
 	let t = [], n = 0;
-	il.lastIndex = 0;
-	for (let r = 0; r < sl; r += 1) {
-		let r = il.exec(e);
+	rl.lastIndex = 0;
+	for (let r = 0; r < ol; r += 1) {
+		let r = rl.exec(e);
 		if (!r) break;
-		let i = r[1] ? ll(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : ul(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? cl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : ll(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, il.lastIndex = n);
+		}), n = r.index + i.length, rl.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var gl = z(null), _l = 8, eu;
-async function tu() {
-	for (let e = 0; e < _l && !gl.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, gi).href;
+var hl = L(null), gl = 8, _l;
+async function eu() {
+	for (let e = 0; e < gl && !hl.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ea).href;
 		try {
-			gl.value = await import(t);
+			hl.value = await import(t);
 		} catch {
-			await ta(ea(e));
+			await na(ta(e));
 		}
 	}
-	eu = void 0;
+	_l = void 0;
 }
-function nu({ href: e, dir: t, children: n }) {
+function tu({ href: e, dir: t, children: n }) {
 	return Y("a", {
 		href: e,
 		title: e,
@@ -1923,52 +1923,52 @@ function nu({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function ru({ text: e }) {
-	return Y(x, { children: F(() => hl(e), [e]).map((e, t) => typeof e == "string" ? e : Y(nu, {
+function nu({ text: e }) {
+	return Y(x, { children: at(() => ml(e), [e]).map((e, t) => typeof e == "string" ? e : Y(tu, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function iu(e, t = !1) {
-	if (typeof e == "string") return t ? e : Y(ru, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? ul(e.href ?? "") : null;
+function ru(e, t = !1) {
+	if (typeof e == "string") return t ? e : Y(nu, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? ll(e.href ?? "") : null;
 	if (n === "hr") return Y("hr", {});
-	if (a && ml(ou(e), a)) {
-		let t = Y(nu, {
+	if (a && pl(au(e), a)) {
+		let t = Y(tu, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			ou(e),
+			au(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => iu(e, t || a !== null));
-	return a ? Y(nu, {
+	let o = r.map((e) => ru(e, t || a !== null));
+	return a ? Y(tu, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === ou(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === au(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function au({ text: e, markdown: t }) {
-	let n = t ? gl.value?.parse : void 0;
+function iu({ text: e, markdown: t }) {
+	let n = t ? hl.value?.parse : void 0;
 	return Y("div", {
 		class: "text",
 		dir: "auto",
-		children: F(() => n?.(e)?.map((e) => iu(e)) ?? Y(ru, { text: e }), [e, n])
+		children: at(() => n?.(e)?.map((e) => ru(e)) ?? Y(nu, { text: e }), [e, n])
 	});
 }
-var ou = (e) => typeof e == "string" ? e : e.children.map(ou).join("") + ([
+var au = (e) => typeof e == "string" ? e : e.children.map(au).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), su = (e) => gl.value?.parse(e)?.map(ou).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), ou = (e) => hl.value?.parse(e)?.map(au).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function cu({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = _c(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
+function su({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = gc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1984,7 +1984,7 @@ function cu({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && du(() => n({ picked: t }))(e);
+			t.length && uu(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Y("label", {
 			class: "reply",
@@ -1992,26 +1992,26 @@ function cu({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Y(lu, { item: e })]
+			}), Y(cu, { item: e })]
 		}, e.id)), Y(Z, {
 			type: "submit",
 			primary: !0,
-			children: o || W("write.send")
+			children: o || H("write.send")
 		})]
 	}) : Y("div", {
 		class: "rich",
 		children: c((e) => Y("button", {
 			type: "button",
 			class: "reply",
-			onClick: du(() => n({ picked: [e.id ?? ""] })),
-			children: [Y(lu, { item: e }), Y(fs, { mirror: !0 })]
+			onClick: uu(() => n({ picked: [e.id ?? ""] })),
+			children: [Y(cu, { item: e }), Y(ds, { mirror: !0 })]
 		}, e.id))
-	}) : Y(x, { children: c((e) => Y(uu, {
+	}) : Y(x, { children: c((e) => Y(lu, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var lu = ({ item: { title: e, text: t } }) => Y("span", {
+var cu = ({ item: { title: e, text: t } }) => Y("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Y("b", { children: e }), t && Y("span", {
@@ -2019,54 +2019,54 @@ var lu = ({ item: { title: e, text: t } }) => Y("span", {
 		children: t
 	})]
 });
-function uu({ item: e, isPicked: t }) {
+function lu({ item: e, isPicked: t }) {
 	return Y("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Y(cs, { size: "small" }), e.title]
+		children: [t && Y(ss, { size: "small" }), e.title]
 	});
 }
-var du = (e) => ({ currentTarget: t }) => {
+var uu = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function fu({ content: e, pictures: t }) {
+function du({ content: e, pictures: t }) {
 	return Y("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Y("div", {
 			class: "slide",
 			children: [
-				t && Y(gu, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Y(hu, {
+				t && Y(hu, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Y(mu, {
 					url: a,
-					title: n || mu(a)
-				}) : Y(pu, {
+					title: n || pu(a)
+				}) : Y(fu, {
 					title: n,
 					file: o
 				}),
 				r && Y("span", {
 					class: "soft",
 					dir: "auto",
-					children: Y(ru, { text: r })
+					children: Y(nu, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var pu = ({ title: e, file: t }) => Y("span", {
+var fu = ({ title: e, file: t }) => Y("span", {
 	class: "row",
 	"data-file": t,
-	children: [Y(nc, {}), Y("b", {
+	children: [Y(tc, {}), Y("b", {
 		dir: "auto",
 		children: e
 	})]
-}), mu = (e) => {
-	let t = ul(e);
+}), pu = (e) => {
+	let t = ll(e);
 	return t ? new URL(t).host : e;
 };
-function hu({ url: e, title: t }) {
+function mu({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Y("a", {
 		class: "reply",
 		href: e,
@@ -2074,20 +2074,20 @@ function hu({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Y(ms, { size: "small" }),
+			Y(ps, { size: "small" }),
 			Y("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Y(fs, { mirror: !0 })
+			Y(ds, { mirror: !0 })
 		]
 	}) : Y("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function gu({ url: e }) {
+function hu({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Y("img", {
 		src: e,
 		alt: "",
@@ -2099,20 +2099,20 @@ function gu({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var _u = {
+var gu = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, ed = {
+}, _u = {
 	email: "email",
 	phone: "tel"
-}, td = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), nd = {
-	quick_replies: cu,
-	list: cu,
+}, ed = ({ at: e = "", minutes: t }) => t ? `${U(e)} – ${U(Date.parse(e) + t * 6e4)}` : U(e), td = {
+	quick_replies: su,
+	list: su,
 	time: function({ content: e, given: t, pick: n }) {
 		return Y("div", {
 			class: "rich",
-			children: _c(e.items, ({ at: e = "" }) => mi(e)).map(([e, r]) => Y("div", {
+			children: gc(e.items, ({ at: e = "" }) => gi(e)).map(([e, r]) => Y("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2122,11 +2122,11 @@ var _u = {
 				}), r.map((e) => n ? Y("button", {
 					type: "button",
 					class: "reply",
-					title: fi(e.at ?? ""),
-					onClick: du(() => n({ picked: [e.id ?? ""] })),
-					children: td(e)
-				}, e.id) : Y(uu, {
-					item: { title: td(e) },
+					title: mi(e.at ?? ""),
+					onClick: uu(() => n({ picked: [e.id ?? ""] })),
+					children: ed(e)
+				}, e.id) : Y(lu, {
+					item: { title: ed(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2140,7 +2140,7 @@ var _u = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Y("li", {
 				class: "slide",
 				children: [
-					r && Y(gu, { url: a }),
+					r && Y(hu, { url: a }),
 					Y("b", {
 						dir: "auto",
 						children: e
@@ -2148,17 +2148,17 @@ var _u = {
 					i && Y("span", {
 						class: "soft",
 						dir: "auto",
-						children: Y(ru, { text: i })
+						children: Y(nu, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(hu, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(mu, {
 						url: i,
 						title: r
 					}, r) : n ? Y("button", {
 						type: "button",
 						class: "reply",
-						onClick: du(() => n({ picked: [e] })),
+						onClick: uu(() => n({ picked: [e] })),
 						children: r
-					}, e) : Y(uu, {
+					}, e) : Y(lu, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2173,25 +2173,25 @@ var _u = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && du(() => n({ values: r }))(e);
+				Object.keys(r).length && uu(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(ic, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(rc, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : W("form.optional")),
+				hint: n ?? (i ? void 0 : H("form.optional")),
 				required: i,
-				type: _u[r] ?? "text",
+				type: gu[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: ed[r] ?? "on",
+				autocomplete: _u[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: W("form.choose")
+				emptyLabel: H("form.choose")
 			}, e)), Y(Z, {
 				type: "submit",
 				primary: !0,
-				children: i || W("write.send")
+				children: i || H("write.send")
 			})]
 		}) : Y("dl", {
 			class: "filled",
@@ -2204,11 +2204,11 @@ var _u = {
 			})] }, e))
 		});
 	},
-	link: fu,
-	media: fu
+	link: du,
+	media: du
 };
-function rd({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = nd[e.type];
+function nd({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = td[e.type];
 	return i ? Y(i, {
 		content: e,
 		given: t,
@@ -2216,11 +2216,11 @@ function rd({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function id({ event: e, model: t, customer: n }) {
+function rd({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Y(rd, {
+	if (!n) return Y(nd, {
 		content: r,
 		given: o
 	});
@@ -2229,10 +2229,10 @@ function id({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Y(rd, {
+	].includes(r.type) ? null : Y(nd, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(hc(r, e), {
+		pick: s ? void 0 : (e) => n(mc(r, e), {
 			to: i,
 			...e
 		}),
@@ -2240,10 +2240,10 @@ function id({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function ad(e) {
+function id(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function od(e) {
+function ad(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2252,19 +2252,19 @@ function od(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var sd = {
+var od = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, cd = ({ kind: e }) => sd[e] ?? !0;
+}, sd = ({ kind: e }) => od[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function ld({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
-	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
+function cd({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = N(null), a = !!r?.limits.value?.allowed, o = N(t);
+	return o.current = t, M(() => void r?.loadLimits(), [r]), M(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return dd(e, (e) => r.add(e, o.current));
+		if (r && e && a) return ud(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
 		ref: i,
 		type: "file",
@@ -2278,16 +2278,16 @@ function ld({ model: e, audience: t = "all", low: n = !1 }) {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: W("file.send"),
-		icon: ps,
+		iconLabel: H("file.send"),
+		icon: fs,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ud = (e) => [...e?.files ?? []];
-function dd(e, t) {
+var ld = (e) => [...e?.files ?? []];
+function ud(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ud(e.clipboardData);
+		let n = ld(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2295,39 +2295,39 @@ function dd(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ud(e.dataTransfer);
+		let n = ld(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var fd = [
+var dd = [
 	410,
 	413,
 	415,
 	422
 ];
-function pd({ model: e }) {
+function fd({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? Y("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": W("file.pending"),
-		children: t.uploads.value.map((t) => Y(md, {
+		"aria-label": H("file.pending"),
+		children: t.uploads.value.map((t) => Y(pd, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function md({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = pr(t.name), s = () => a.files?.cancel(e);
+function pd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = hr(t.name), s = () => a.files?.cancel(e);
 	return Y("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Y("div", {
 			class: "what file",
 			children: [
-				Y(nc, { size: "large" }),
+				Y(tc, { size: "large" }),
 				Y("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2337,44 +2337,44 @@ function md({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: W("file.cancel", { file: o }),
-					icon: gs,
+					iconLabel: H("file.cancel", { file: o }),
+					icon: hs,
 					onClick: s
 				}),
 				!i && Y("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": W("file.progress", { file: o })
+					"aria-label": H("file.progress", { file: o })
 				})
 			]
 		}), i ? Y("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Y("p", { children: li(i) }),
-				!fd.includes(i.status ?? 0) && Y(Z, {
+				Y("p", { children: di(i) }),
+				!dd.includes(i.status ?? 0) && Y(Z, {
 					onClick: () => a.files?.retry(e),
-					children: W("file.again")
+					children: H("file.again")
 				}),
 				Y(Z, {
 					bare: !0,
 					onClick: s,
-					children: W("talk.throwAway")
+					children: H("talk.throwAway")
 				})
 			]
 		}) : Y("span", {
 			class: "at",
-			children: t.size > 0 && W("file.sent", {
-				sent: si(n),
-				all: si(t.size)
+			children: t.size > 0 && H("file.sent", {
+				sent: li(n),
+				all: li(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/files/files.ts
-var hd = 4, gd = 24e4, _d = ca, ef = class {
+var md = 4, hd = 24e4, gd = ca, _d = class {
 	constructor(e, t, n = "") {
-		K(this, "uploads", z([])), K(this, "limits", z(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		G(this, "uploads", L([])), G(this, "limits", L(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2382,11 +2382,11 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await _d("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await gd("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: _i(),
+			id: W(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2400,7 +2400,7 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: _i(),
+			id: W(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2413,14 +2413,14 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: _i(),
+			id: W(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = _d("GET /v1/sessions/{session}/files/{seq}", {
+		let r = gd("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2429,15 +2429,15 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), gi).href
+			url: new URL(e.url.slice(1), ea).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + gd
+			until: Date.now() + hd
 		}), r;
 	}
 	remove(e) {
-		return _d("DELETE /v1/sessions/{session}/files/{seq}", {
+		return gd("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2454,11 +2454,11 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hd && !!n?.status;
-				n && aa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= md && !!n?.status;
+				n && oa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ta(Math.max(n.retry_ms ?? 0, ea(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await na(Math.max(n.retry_ms ?? 0, ta(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2469,14 +2469,14 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, gi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ea)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...tf(t),
+					...ef(t),
 					status: e
 				});
 			}, this.current = {
@@ -2486,7 +2486,7 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 		});
 	}
 };
-function tf(e) {
+function ef(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2494,11 +2494,11 @@ function tf(e) {
 	}
 }
 // src/conversation/model.ts
-var nf = 30, rf = 8e3, af = 9e5, of = class {
+var tf = 30, nf = 8e3, rf = 9e5, af = class {
 	constructor(e) {
-		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", z([])), K(this, "parties", z(new Map())), K(this, "outbox", z([])), K(this, "typists", z(new Map())), K(this, "answers", z(new Map())), K(this, "originals", z(new Map())), K(this, "read", z(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
+		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", L([])), G(this, "parties", L(new Map())), G(this, "outbox", L([])), G(this, "typists", L(new Map())), G(this, "answers", L(new Map())), G(this, "originals", L(new Map())), G(this, "read", L(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "originalTimers", new Map()), G(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new ef(t, e.token, e.through) : null, this.thread = new eo({
+		this.options = e, this.session = t, this.files = e.token ? new _d(t, e.token, e.through) : null, this.thread = new eo({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2536,17 +2536,17 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), rf))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), nf))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), af);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), rf);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => ad(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => id(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2566,7 +2566,7 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 		this.thread.dispose();
 	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), ad(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), id(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2587,22 +2587,22 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= nf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), nf - e);
+		e >= tf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), tf - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), _t(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function sf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "", actions: i, id: a }) {
+function of({ model: e, onEdit: t, explain: n = di, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Y("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": W("talk.pending"),
+		"aria-label": H("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
 			return Y("div", {
@@ -2615,17 +2615,17 @@ function sf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "",
 						children: Y("p", {
 							class: "text",
 							dir: "auto",
-							children: Y(ru, { text: a.frame.content ? gc(o, a.frame.content) : o })
+							children: Y(nu, { text: a.frame.content ? hc(o, a.frame.content) : o })
 						})
 					}),
-					s ? Y(cf, {
+					s ? Y(sf, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
 					}) : Y("span", {
 						class: "at state",
-						children: [Y(ds, { size: "small" }), W("talk.sending")]
+						children: [Y(us, { size: "small" }), H("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2633,7 +2633,7 @@ function sf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "",
 		})
 	});
 }
-function cf({ entry: e, reason: t, model: n, onEdit: r }) {
+function sf({ entry: e, reason: t, model: n, onEdit: r }) {
 	return Y("div", {
 		class: "why",
 		role: "alert",
@@ -2642,61 +2642,61 @@ function cf({ entry: e, reason: t, model: n, onEdit: r }) {
 			e.frame.text !== void 0 && Y(Z, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: W("talk.takeBack")
+				children: H("talk.takeBack")
 			}),
 			Y(Z, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: W("talk.throwAway")
+				children: H("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var lf = {
+var cf = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function uf(e) {
-	return pr(e?.nick || W("talk.someone"));
+function lf(e) {
+	return hr(e?.nick || H("talk.someone"));
 }
-var df = (e, t) => {
+var uf = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: uf(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : H(e, { name: lf(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return W("talk.retracted");
-		case "closed": return W(lf[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: pr(e.nick) }) : e.kind === "file" ? W("talk.file", {
-			name: uf(t.party(e.by)),
-			file: pr(e.name)
+		case "message_deleted": return H("talk.retracted");
+		case "closed": return H(cf[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? H("talk.renamed", { name: hr(e.nick) }) : e.kind === "file" ? H("talk.file", {
+			name: lf(t.party(e.by)),
+			file: hr(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function ff({ model: e }) {
+function df({ model: e }) {
 	return Y("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return Y("div", {
 				class: "message theirs last",
-				children: [Y(ac, {
+				children: [Y(ic, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
 				}), Y("div", {
 					class: "what",
 					children: [Y("span", {
 						class: "unseen",
-						children: W("talk.typing", { name: uf(r) })
+						children: H("talk.typing", { name: lf(r) })
 					}), n ? Y("span", {
 						class: "preview",
 						dir: "auto",
@@ -2716,48 +2716,48 @@ function ff({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function pf({ label: e, by: t, model: n }) {
+function ff({ label: e, by: t, model: n }) {
 	return e ? Y("p", {
 		class: "author",
 		children: e
 	}) : Y("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? W("talk.you") : uf(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? H("talk.you") : lf(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var mf = [
+var pf = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
-	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = V(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
+function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
+	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = z(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
-	}, () => m.value = !0), g = mf.includes(l) && !!t.files && !m.value;
+	}, () => m.value = !0), g = pf.includes(l) && !!t.files && !m.value;
 	return Y("div", {
 		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
 		"data-seq": u,
 		"data-id": e.id,
 		children: [
-			r && Y(ls, {}),
-			!r && !p && Y(ac, {
+			r && Y(cs, {}),
+			!r && !p && Y(ic, {
 				name: t.party(d)?.nick ?? "",
 				highlighted: !0
 			}),
 			Y("div", {
 				class: `what ${g && !n ? "picture" : "file"}`,
 				children: [
-					r ? Y("b", { children: r }) : Y(pf, {
+					r ? Y("b", { children: r }) : Y(ff, {
 						label: i,
 						by: d,
 						model: t
 					}),
 					n ? Y("p", {
 						class: "soft",
-						children: W("file.gone", { file: pr(s) })
-					}) : g ? Y(gf, {
+						children: H("file.gone", { file: hr(s) })
+					}) : g ? Y(hf, {
 						seq: u,
 						name: s,
 						model: t,
@@ -2768,7 +2768,7 @@ function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 						onClick: h,
 						disabled: !t.files,
 						children: [
-							Y(nc, { size: "large" }),
+							Y(tc, { size: "large" }),
 							Y("span", {
 								class: "cut",
 								dir: "auto",
@@ -2776,40 +2776,40 @@ function hf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 							}),
 							Y("span", {
 								class: "soft",
-								children: si(c)
+								children: li(c)
 							}),
-							t.files && Y(hs, {}),
+							t.files && Y(ms, {}),
 							t.files && Y("span", {
 								class: "unseen",
-								children: W("file.save")
+								children: H("file.save")
 							})
 						]
 					}),
 					o,
 					m.value && !n && Y("p", {
 						class: "trouble",
-						children: W("file.trouble")
+						children: H("file.trouble")
 					})
 				]
 			}),
 			Y("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (p || a) && Y(_f, {
+				children: [!n && t.files?.through === "" && (p || a) && Y(gf, {
 					seq: u,
 					name: s,
 					model: t
 				}), Y("time", {
 					dateTime: f,
-					title: fi(f),
-					children: G(f)
+					title: mi(f),
+					children: U(f)
 				})]
 			})
 		]
 	});
 }
-function gf({ seq: e, name: t, model: n, onError: r }) {
-	let i = V(""), a = V(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	N(() => void o(!1), [e]);
+function hf({ seq: e, name: t, model: n, onError: r }) {
+	let i = z(""), a = z(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	M(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
@@ -2826,7 +2826,7 @@ function gf({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": W("file.open", { file: pr(t) }),
+		"aria-label": H("file.open", { file: hr(t) }),
 		children: Y("img", {
 			src: i.value || void 0,
 			alt: t,
@@ -2837,8 +2837,8 @@ function gf({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function _f({ seq: e, name: t, model: n }) {
-	let r = V(!1), i = () => {
+function gf({ seq: e, name: t, model: n }) {
+	let r = z(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
 	return r.value ? Y(Z, {
@@ -2846,31 +2846,31 @@ function _f({ seq: e, name: t, model: n }) {
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: W("file.sure")
+		children: H("file.sure")
 	}) : Y(Z, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: W("file.remove", { file: pr(t) }),
-		icon: gs,
+		iconLabel: H("file.remove", { file: hr(t) }),
+		icon: hs,
 		onClick: i
 	});
 }
 // src/conversation/timeline/Day.tsx
-var ep = z(Date.now());
+var _f = L(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(ep.value).getDate() && (ep.value = Date.now());
+	new Date().getDate() !== new Date(_f.value).getDate() && (_f.value = Date.now());
 }, 3e4);
-function tp({ at: e }) {
+function ep({ at: e }) {
 	return Y("p", {
 		class: "day",
-		children: mi(e, ep.value)
+		children: gi(e, _f.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function np({ event: e, model: t, original: n, shown: r = e.text }) {
+function tp({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Y(x, { children: [Y(au, {
+	return Y(x, { children: [Y(iu, {
 		text: i ? i.text : r,
 		markdown: o
 	}), i && Y("p", {
@@ -2878,20 +2878,20 @@ function np({ event: e, model: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var rp = ({ at: e }) => Y("time", {
+var np = ({ at: e }) => Y("time", {
 	dateTime: e,
-	title: fi(e),
-	children: G(e)
+	title: mi(e),
+	children: U(e)
 });
-function ip({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function rp({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Y(op, {
+	if (r !== null) return Y(ap, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(id, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(rd, {
 		event: o,
 		model: t,
 		customer: n
@@ -2901,24 +2901,24 @@ function ip({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? Y(ac, {
+			!s && (c ? Y(ic, {
 				name: l?.nick ?? "",
 				highlighted: !f,
-				...f ? { icon: tc } : {}
+				...f ? { icon: ec } : {}
 			}) : Y("span", { class: "face none" })),
 			Y("div", {
 				class: "what",
 				children: [
-					Y(pf, {
+					Y(ff, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					Y(np, {
+					Y(tp, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? gc(o.text, u) : o.text
+						shown: u ? hc(o.text, u) : o.text
 					}),
 					!n && d
 				]
@@ -2926,49 +2926,49 @@ function ip({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			n && d,
 			Y("span", {
 				class: "at",
-				children: [s && Y(ap, {
+				children: [s && Y(ip, {
 					seq: o.seq,
 					model: t
-				}), Y(rp, { at: o.at })]
+				}), Y(np, { at: o.at })]
 			})
 		]
 	});
 }
-function ap({ seq: e, model: t }) {
+function ip({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return Y(x, { children: [Y(n ? us : cs, { size: "small" }), Y("span", {
+	return Y(x, { children: [Y(n ? ls : ss, { size: "small" }), Y("span", {
 		class: "mark",
-		children: W(n ? "talk.read" : "talk.sent")
+		children: H(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function op({ event: e, to: t, ...n }) {
+function ap({ event: e, to: t, ...n }) {
 	return Y("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			Y(ls, {}),
+			Y(cs, {}),
 			Y("div", {
 				class: "what",
-				children: [Y("b", { children: t }), Y(np, {
+				children: [Y("b", { children: t }), Y(tp, {
 					event: e,
 					...n
 				})]
 			}),
 			Y("span", {
 				class: "at",
-				children: Y(rp, { at: e.at })
+				children: Y(np, { at: e.at })
 			})
 		]
 	});
 }
-function sp({ event: e, model: t }) {
+function op({ event: e, model: t }) {
 	let { url: n } = e;
 	return Y("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : uf(t.parties.value.get(e.by ?? 0)) }),
+			H("talk.shared", { name: t.isMine(e.by) ? H("talk.you") : lf(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Y("a", {
 				href: n,
@@ -2984,58 +2984,58 @@ function sp({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var cp = (e) => `e${e.seq}`;
-function lp(e, { model: t, describe: n, unread: r }) {
+var sp = (e) => `e${e.seq}`;
+function cp(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = up(s, t, n, a);
-		e && (o && pi(o.at, s.at) === 0 || i.push({
+		let e = lp(s, t, n, a);
+		e && (o && hi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), dp(i.at(-1), e), i.push(e), o = s);
+		}), up(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function up(e, t, n, r) {
+function lp(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: cp(e),
+		key: sp(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: cp(e),
+		key: sp(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: cp(e),
+		key: sp(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: cp(e),
+		key: sp(e),
 		event: e,
 		text: i
 	};
 }
-function dp(e, t) {
+function up(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var fp = 120, pp = 80;
-function mp({ model: e, events: t = e.events, Row: n = hp, describe: r = df, whisper: i, author: a, original: o, customer: s, unread: c, id: l, children: u }) {
-	let d = P(null), f = P(!0), p = P(0), m = P(0), h = V(fp), g = !!s, _ = F(() => fn(() => (e.parties.value, lp(g ? od(t.value) : t.value, {
+var dp = 120, fp = 80;
+function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whisper: i, author: a, original: o, customer: s, unread: c, id: l, children: u }) {
+	let d = N(null), f = N(!0), p = N(0), m = N(0), h = z(dp), g = !!s, _ = at(() => mn(() => (e.parties.value, cp(g ? ad(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3050,11 +3050,11 @@ function mp({ model: e, events: t = e.events, Row: n = hp, describe: r = df, whi
 		e && f.current && (e.scrollTop = e.scrollHeight);
 	}, x = () => {
 		let { current: e } = d;
-		e && y && (m.current = e.scrollHeight - e.scrollTop, h.value += fp);
+		e && y && (m.current = e.scrollHeight - e.scrollTop, h.value += dp);
 	};
-	return rt(() => {
+	return it(() => {
 		d.current && m.current && (d.current.scrollTop = d.current.scrollHeight - m.current), m.current = 0;
-	}, [h.value]), rt(b), rt(() => void (gl.peek() ? Promise.resolve() : eu ??= tu()), []), N(() => {
+	}, [h.value]), it(b), it(() => void (hl.peek() ? Promise.resolve() : _l ??= eu()), []), M(() => {
 		let { current: e } = d;
 		if (!e) return;
 		let t = new ResizeObserver(b);
@@ -3069,12 +3069,12 @@ function mp({ model: e, events: t = e.events, Row: n = hp, describe: r = df, whi
 			if (!e) return;
 			let t = e.scrollTop < p.current;
 			p.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < pp;
-			f.current = n || f.current && !t, e.scrollTop < pp ? x() : f.current && h.value > fp && (h.value = fp);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < fp;
+			f.current = n || f.current && !t, e.scrollTop < fp ? x() : f.current && h.value > dp && (h.value = dp);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": W("talk.messages"),
+		"aria-label": H("talk.messages"),
 		children: Y("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
@@ -3082,13 +3082,13 @@ function mp({ model: e, events: t = e.events, Row: n = hp, describe: r = df, whi
 					type: "button",
 					class: "button bare earlier",
 					onClick: x,
-					children: W("talk.earlier")
+					children: H("talk.earlier")
 				}),
 				Y("div", {
 					class: "log",
 					id: l,
 					role: "log",
-					"aria-label": W("talk.messages"),
+					"aria-label": H("talk.messages"),
 					"aria-relevant": "additions",
 					children: v.map((t) => Y(n, {
 						row: t,
@@ -3104,23 +3104,23 @@ function mp({ model: e, events: t = e.events, Row: n = hp, describe: r = df, whi
 		})
 	});
 }
-function hp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function mp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Y(tp, { at: e.at });
+		case "day": return Y(ep, { at: e.at });
 		case "new": return Y("p", {
 			class: "fresh",
-			children: W("talk.new")
+			children: H("talk.new")
 		});
 		case "line": return Y("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Y(sp, {
+		case "link": return Y(op, {
 			event: e.event,
 			model: t
 		});
-		case "file": return Y(hf, {
+		case "file": return Y(mf, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3128,7 +3128,7 @@ function hp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Y(ip, {
+		case "message": return Y(rp, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3139,13 +3139,13 @@ function hp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/chat/notify/push.ts
-var gp = `push.${J.service}`, _p = z(null);
-async function em(e) {
-	e?.vapid_key && "PushManager" in window && (_p.value = await U(() => import("./chat-notify-subscription.js"), [], import.meta.url));
+var hp = `push.${J.service}`, gp = L(null);
+async function _p(e) {
+	e?.vapid_key && "PushManager" in window && (gp.value = await V(() => import("./chat-notify-subscription.js"), [], import.meta.url));
 }
-var tm = class {
+var em = class {
 	constructor(e, t) {
-		K(this, "choice", z(null)), K(this, "hasFailed", z(!1)), K(this, "store", void 0), K(this, "key", ""), K(this, "visit", null), K(this, "requests", Promise.resolve()), this.store = e, this.choice.value = e.get(gp), B(() => {
+		G(this, "choice", L(null)), G(this, "hasFailed", L(!1)), G(this, "store", void 0), G(this, "key", ""), G(this, "visit", null), G(this, "requests", Promise.resolve()), this.store = e, this.choice.value = e.get(hp), R(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3157,14 +3157,14 @@ var tm = class {
 	async toggle() {
 		let [e, t, { key: n }] = [
 			this.choice.value,
-			_p.value,
+			gp.value,
 			this
 		];
 		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
 		try {
 			let e = await (ns ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
-				device: _i(),
+				device: W(),
 				key: n,
 				subscription: e
 			}), this.visit && this.follow(this.visit);
@@ -3173,7 +3173,7 @@ var tm = class {
 		}
 	}
 	choose(e) {
-		this.choice.value = e, e ? this.store.set(gp, e) : this.store.remove(gp);
+		this.choice.value = e, e ? this.store.set(hp, e) : this.store.remove(hp);
 	}
 	send({ device: e, subscription: t }, n) {
 		if (!this.visit) return;
@@ -3194,23 +3194,23 @@ var tm = class {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, nm = new ao("localStorage", "holdfast."), rm = z(nm.get("sound") ?? !0);
-B(() => nm.set("sound", rm.value));
-var im = null;
-function am() {
-	if (rm.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		im ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) om(im, im.currentTime + e, t);
+}, tm = new ao("localStorage", "holdfast."), nm = L(tm.get("sound") ?? !0);
+R(() => tm.set("sound", nm.value));
+var rm = null;
+function im() {
+	if (nm.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		rm ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) am(rm, rm.currentTime + e, t);
 	} catch {}
 }
-function om(e, t, n) {
+function am(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/site/currentPage.ts
-var sm = 5e3, cm = 100, lm = class {
+var om = 5e3, sm = 100, cm = class {
 	constructor(e) {
-		K(this, "store", void 0), K(this, "key", `page.${J.service}`), K(this, "timer", void 0), this.store = e;
+		G(this, "store", void 0), G(this, "key", `page.${J.service}`), G(this, "timer", void 0), this.store = e;
 	}
 	created(e, t) {
 		this.store.set(this.key, {
@@ -3228,8 +3228,8 @@ var sm = 5e3, cm = 100, lm = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= cm) return;
-		let o = Math.min(a.at + sm - Date.now(), sm);
+		if (a.page === t || a.count >= sm) return;
+		let o = Math.min(a.at + om - Date.now(), om);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3238,7 +3238,7 @@ var sm = 5e3, cm = 100, lm = class {
 			};
 			this.store.set(this.key, e);
 			let i = {
-				id: _i(),
+				id: W(),
 				set: { "customer.page": t }
 			};
 			q("POST /v1/sessions/{session}/data", {
@@ -3254,7 +3254,7 @@ var sm = 5e3, cm = 100, lm = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, um = 512, dm = z(!ns), fm = z({}), pm = z({}), mm = z("");
+}, lm = 512, um = L(!ns), dm = L({}), fm = L({}), pm = L("");
 function Q(e, t = {}) {
 	ns && window.parent.postMessage({
 		holdfast: e,
@@ -3263,16 +3263,16 @@ function Q(e, t = {}) {
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && ns && (t?.holdfast === "shown" && (dm.value = t.on), t?.holdfast === "identify" && (fm.value = {
+	e === window.parent && ns && (t?.holdfast === "shown" && (um.value = t.on), t?.holdfast === "identify" && (dm.value = {
+		...dm.value,
+		...mm(t.known)
+	}), t?.holdfast === "page" && (pm.value = String(t.page).slice(0, lm)), t?.holdfast === "set" && (fm.value = {
 		...fm.value,
-		...hm(t.known)
-	}), t?.holdfast === "page" && (mm.value = String(t.page).slice(0, um)), t?.holdfast === "set" && (pm.value = {
-		...pm.value,
-		...hm(t.data)
+		...mm(t.data)
 	}));
 });
-var hm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), gm = (e) => !!e?.session, _m = (e) => gm(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
-function eh(e, t) {
+var mm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), hm = (e) => !!e?.session, gm = (e) => hm(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+function _m(e, t) {
 	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
 	if (o) return q("POST /v1/sessions/{session}/resume", {
 		path: { session: s },
@@ -3302,16 +3302,16 @@ function eh(e, t) {
 		}
 	});
 }
-function th(e, t) {
-	return t instanceof oa ? e.resume ? W("refused.link") : e.invitation && [
+function eh(e, t) {
+	return t instanceof K ? e.resume ? H("refused.link") : e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? W("refused.invitation") : li(t.details) : li({});
+	].includes(t.status) ? H("refused.invitation") : di(t.details) : di({});
 }
-var nh = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), rh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
-async function ih(e, t) {
+var th = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), nh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+async function rh(e, t) {
 	let { session: n, token: r } = e, i = await la(() => q("POST /v1/sessions/{session}/reopen", {
 		token: r,
 		path: { session: n }
@@ -3321,12 +3321,12 @@ async function ih(e, t) {
 		...i
 	};
 }
-var ah = {
+var ih = {
 	live: 3,
 	asynchronous: 29
 };
-async function oh(e, t, n) {
-	let r = ah[n ? "asynchronous" : "live"];
+async function ah(e, t, n) {
+	let r = ih[n ? "asynchronous" : "live"];
 	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
 	let { session: i, token: a } = e, o = await q("POST /v1/sessions/{session}/token", {
 		token: a,
@@ -3335,16 +3335,16 @@ async function oh(e, t, n) {
 	}).catch(() => null);
 	o && t.get()?.session === i && t.keep(Object.assign(e, o));
 }
-var sh = class {
+var oh = class {
 	constructor(e, t) {
-		K(this, "store", void 0), K(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
+		G(this, "store", void 0), G(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
 	get() {
 		return this.store.get(this.name);
 	}
 	begin(e) {
 		let t = {
-			key: _i(),
+			key: W(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3361,9 +3361,9 @@ var sh = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, ch = class {
+}, sh = class {
 	constructor() {
-		K(this, "number", z(null)), K(this, "minutes", z(null)), K(this, "timer", void 0), K(this, "turn", 0);
+		G(this, "number", L(null)), G(this, "minutes", L(null)), G(this, "timer", void 0), G(this, "turn", 0);
 	}
 	async wait(e) {
 		this.turn += 1;
@@ -3381,63 +3381,63 @@ var sh = class {
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null, this.minutes.value = null;
 	}
-}, lh = class {
+}, ch = class {
 	constructor() {
-		K(this, "left", z(null)), K(this, "timer", void 0);
+		G(this, "left", L(null)), G(this, "timer", void 0);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = na.secondsUntil(e);
+			this.left.value = ra.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, uh = [
+}, lh = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
 ];
-function dh(e, t) {
-	return e.type === "message" ? uh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? cd(e) : e.type === "closed";
+function uh(e, t) {
+	return e.type === "message" ? lh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? sd(e) : e.type === "closed";
 }
 // src/chat/chat.ts
-var $ = new ao("localStorage", "holdfast."), fh = class {
+var $ = new ao("localStorage", "holdfast."), dh = class {
 	constructor(e) {
-		K(this, "view", z("form")), K(this, "model", z(null)), K(this, "line", z("")), K(this, "ended", z("")), K(this, "asks", z(!1)), K(this, "trouble", z("")), K(this, "unread", z(0)), K(this, "peek", z(null)), K(this, "place", new ch()), K(this, "idle", new lh()), K(this, "push", void 0), K(this, "question", pc($, `question.${J.service}`)), K(this, "text", pc($, `draft.${J.service}`)), K(this, "partner", fn(() => {
+		G(this, "view", L("form")), G(this, "model", L(null)), G(this, "line", L("")), G(this, "ended", L("")), G(this, "asks", L(!1)), G(this, "trouble", L("")), G(this, "unread", L(0)), G(this, "peek", L(null)), G(this, "place", new sh()), G(this, "idle", new ch()), G(this, "push", void 0), G(this, "question", fc($, `question.${J.service}`)), G(this, "text", fc($, `draft.${J.service}`)), G(this, "partner", mn(() => {
 			let { value: e } = this.model;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), K(this, "canReopen", fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), K(this, "service", void 0), K(this, "pages", new lm($)), K(this, "isReopening", !1), K(this, "visits", void 0), K(this, "visit", void 0), K(this, "connection", null), K(this, "isInvited", void 0), this.service = e, this.push = new tm($, e);
-		let t = new sh($, J.service), n = t.get(), r = _m(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
-		this.isInvited = !!i, this.visits = i ? new sh($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !_m(this.visit) && (this.visit = this.visits.begin({
+		})), G(this, "canReopen", mn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), G(this, "service", void 0), G(this, "pages", new cm($)), G(this, "isReopening", !1), G(this, "visits", void 0), G(this, "visit", void 0), G(this, "connection", null), G(this, "isInvited", void 0), this.service = e, this.push = new em($, e);
+		let t = new oh($, J.service), n = t.get(), r = gm(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new oh($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !gm(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), gm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
-			let [e, t] = [mm.value, this.line.value === "connected"];
-			e && t && gm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
-		}), B(() => {
+		})), this.visits.watch((e) => this.elsewhere(e)), hm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), R(() => this.looked()), R(() => {
+			let [e, t] = [pm.value, this.line.value === "connected"];
+			e && t && hm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		}), R(() => {
 			let t = !!e.value?.async;
-			this.model.value && gm(this.visit) && oh(this.visit, this.visits, t);
+			this.model.value && hm(this.visit) && ah(this.visit, this.visits, t);
 		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = fm.value, a = {
-			...nh({
+		let { token: t, name: n, email: r, phone: i } = dm.value, a = {
+			...th({
 				name: n,
 				email: r,
 				phone: i
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": H.value,
-			...nh({ "customer.page": mm.value }),
-			...rh(pm.value),
+			"customer.language": B.value,
+			...th({ "customer.page": pm.value }),
+			...nh(fm.value),
 			...e.data
 		}, s = {
-			...nh({
+			...th({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
@@ -3452,7 +3452,7 @@ var $ = new ao("localStorage", "holdfast."), fh = class {
 		this.create(this.visits.begin(s));
 	}
 	say(e) {
-		this.canReopen.value && !this.asks.value && gm(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && hm(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3470,15 +3470,15 @@ var $ = new ao("localStorage", "holdfast."), fh = class {
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), gm(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), hm(this.visit) && this.open(this.visit);
 	}
 	leaveLink() {
-		this.isInvited = !1, this.visits = new sh($, J.service);
+		this.isInvited = !1, this.visits = new oh($, J.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await ih(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await rh(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!n) return this.again();
 			this.visits.keep(n), this.open(n), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), this.say(t));
@@ -3487,12 +3487,12 @@ var $ = new ao("localStorage", "holdfast."), fh = class {
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await la(() => eh(e, J.service), () => this.line.value = "reconnecting");
+			let t = await la(() => _m(e, J.service), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				...nh({ nick: r })
+				...th({ nick: r })
 			};
 			this.visits.keep(i), this.question.value = "", this.pages.created(t.session, e.data?.["customer.page"] ?? ""), this.open(i), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3500,13 +3500,13 @@ var $ = new ao("localStorage", "holdfast."), fh = class {
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), ht(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = th(e, t), this.view.value = "form", this.line.value = "";
+		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), _t(() => {
+			this.question.value ||= e.text ?? "", this.trouble.value = eh(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new of({
+		let { session: t, party: n } = e, r = new af({
 			session: t,
 			store: $,
 			isMe: (e) => e.party === n,
@@ -3516,7 +3516,7 @@ var $ = new ao("localStorage", "holdfast."), fh = class {
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), this.push.follow(e), ht(() => {
+		this.connect(e, r), this.push.follow(e), _t(() => {
 			this.model.value = r, this.ended.value = "", this.view.value = "talk";
 		});
 	}
@@ -3536,78 +3536,78 @@ var $ = new ao("localStorage", "holdfast."), fh = class {
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && dh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
-		let r = ad(e);
-		r === null || e.by === t.party || na.now() - Date.parse(e.at) > 6e4 || (ph() || (this.unread.value += 1, dm.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && uh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		let r = id(e);
+		r === null || e.by === t.party || ra.now() - Date.parse(e.at) > 6e4 || (fh() || (this.unread.value += 1, um.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), am()), queueMicrotask(() => this.looked()));
+		}), im()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, ht(() => {
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, _t(() => {
 			this.model.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		gm(e) && this.view.value === "form" && this.open(e);
+		hm(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		dm.value && ph() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		um.value && fh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-}, ph = () => dm.peek() && document.visibilityState === "visible" && (document.hasFocus() || !dm.peek());
+}, fh = () => um.peek() && document.visibilityState === "visible" && (document.hasFocus() || !um.peek());
 // src/i18n/names.ts
-function mh(e, t = e) {
+function ph(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var hh = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function gh(e) {
-	let t = (t) => e.isMine(t) ? W("talk.you") : e.party(t)?.nick || W("talk.someone");
-	return od(e.events.value).flatMap((n) => {
-		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = df(n, e);
-		return r ? [`${G(n.at)} ${hh(r)}`] : [];
+var mh = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function hh(e) {
+	let t = (t) => e.isMine(t) ? H("talk.you") : e.party(t)?.nick || H("talk.someone");
+	return ad(e.events.value).flatMap((n) => {
+		if (n.type === "message") return [`${U(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${U(n.at)} ${t(n.by)}: ${n.url}`];
+		let r = uf(n, e);
+		return r ? [`${U(n.at)} ${mh(r)}`] : [];
 	});
 }
-function _h(e, t) {
+function gh(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		fi(n),
+		mi(n),
 		"",
-		...gh(e),
+		...hh(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${W("copy.title", { day: hh(mi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${H("copy.title", { day: mh(gi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function eg({ chat: e, title: t }) {
+function _h({ chat: e, title: t }) {
 	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value, o = e.place.minutes.value;
 	return Y("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Y(mp, {
+			n && Y(pp, {
 				model: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					Y(ff, { model: n }),
-					Y(sf, {
+					Y(df, { model: n }),
+					Y(of, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = ng(e.text.value, t)
+						onEdit: (t) => e.text.value = tg(e.text.value, t)
 					}),
-					Y(pd, { model: n }),
+					Y(fd, { model: n }),
 					e.ended.value === "token" && Y("p", {
 						class: "event",
-						children: W("refused.gone")
+						children: H("refused.gone")
 					})
 				]
 			}, n.session),
@@ -3617,21 +3617,21 @@ function eg({ chat: e, title: t }) {
 				role: "status",
 				hidden: a === null,
 				children: [
-					a !== null && Y("b", { children: a ? W("wait.place", { count: a }) : W("wait.moment") }),
-					!!a && o !== null && Y("p", { children: W("wait.estimate", { count: o }) }),
+					a !== null && Y("b", { children: a ? H("wait.place", { count: a }) : H("wait.moment") }),
+					!!a && o !== null && Y("p", { children: H("wait.estimate", { count: o }) }),
 					!!a && Y("p", {
 						class: "soft",
-						children: W("wait.more")
+						children: H("wait.more")
 					})
 				]
 			}),
-			Y(tg, { chat: e }),
-			n && (!i || e.canReopen.value) && Y(uc, {
+			Y(eg, { chat: e }),
+			n && (!i || e.canReopen.value) && Y(lc, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: !i && Y(ld, { model: n }),
+				before: !i && Y(cd, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -3641,19 +3641,19 @@ function eg({ chat: e, title: t }) {
 				children: [Y(Z, {
 					primary: !0,
 					id: "again",
-					icon: _s,
+					icon: gs,
 					onClick: () => e.again(),
-					children: W("menu.new")
+					children: H("menu.new")
 				}), Y(Z, {
-					icon: hs,
-					onClick: () => n && _h(n, t),
-					children: W("menu.save")
+					icon: ms,
+					onClick: () => n && gh(n, t),
+					children: H("menu.save")
 				})]
 			})
 		]
 	});
 }
-function tg({ chat: e }) {
+function eg({ chat: e }) {
 	let t = e.idle.left.value;
 	return Y(x, { children: [
 		Y("p", {
@@ -3661,54 +3661,54 @@ function tg({ chat: e }) {
 			class: "notice",
 			role: "alert",
 			hidden: t === null,
-			children: t ? W("idle.left", { count: t }) : W("idle.over")
+			children: t ? H("idle.left", { count: t }) : H("idle.over")
 		}),
 		Y("p", {
 			class: "notice",
 			role: "status",
 			hidden: e.line.value !== "reconnecting",
-			children: W("line.reconnecting")
+			children: H("line.reconnecting")
 		}),
 		e.push.hasFailed.value && Y("p", {
 			id: "notify-failed",
 			class: "notice",
 			role: "alert",
-			children: W("notify.failed")
+			children: H("notify.failed")
 		})
 	] });
 }
-var ng = (e, t) => e.trim() ? `${t}
-${e}` : t, rg = new ao("localStorage", "holdfast."), ig = [
+var tg = (e, t) => e.trim() ? `${t}
+${e}` : t, ng = new ao("localStorage", "holdfast."), rg = [
 	"name",
 	"email",
 	"phone"
-], ag = {
+], ig = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, og = {
+}, ag = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, sg = () => [{
+}, og = () => [{
 	name: "name",
-	label: W("form.name"),
+	label: H("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function cg(e, t) {
+function sg(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = W("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = W("form.email"));
+		a && !e ? n[r] = H("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = H("form.email"));
 	}
 	return n;
 }
-function lg({ chat: e, service: t, hidden: n }) {
-	let r = V({}), i = t?.fields.length ? t.fields : sg(), a = e.view.value === "starting";
+function cg({ chat: e, service: t, hidden: n }) {
+	let r = z({}), i = t?.fields.length ? t.fields : og(), a = e.view.value === "starting";
 	return Y("form", {
 		id: "welcome",
 		class: "form",
@@ -3716,21 +3716,21 @@ function lg({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = cg(i, c);
+			e.question.value = l, r.value = sg(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => ig.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !ig.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => rg.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !rg.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Y(ic, {
-				label: W("form.question"),
+			Y(rc, {
+				label: H("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3739,7 +3739,7 @@ function lg({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Y(ug, {
+			i.map((e) => Y(lg, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3753,20 +3753,20 @@ function lg({ chat: e, service: t, hidden: n }) {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: W(a ? "line.connecting" : "form.start")
+				children: H(a ? "line.connecting" : "form.start")
 			})
 		]
 	});
 }
-function ug({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = pc(rg, `field.${n}`), c = fm.value[n];
-	return Y(ic, {
+function lg({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = fc(ng, `field.${n}`), c = dm.value[n];
+	return Y(rc, {
 		label: r,
-		hint: a ? "" : W("form.optional"),
+		hint: a ? "" : H("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: ag[i],
-		autocomplete: og[n] ?? "off",
+		type: ig[i],
+		autocomplete: ag[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3777,7 +3777,7 @@ function ug({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			emptyLabel: W("form.choose")
+			emptyLabel: H("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
@@ -3785,10 +3785,10 @@ function ug({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function dg({ chat: e, title: t }) {
+function ug({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return Y("header", { children: [
-		n && Y(ac, {
+		n && Y(ic, {
 			name: n.nick ?? "",
 			highlighted: !0
 		}),
@@ -3804,24 +3804,24 @@ function dg({ chat: e, title: t }) {
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${W("line.here")}` : r && r !== "reconnecting" ? W(`line.${r}`) : ""
+				children: r === "connected" && n ? `${t}, ${H("line.here")}` : r && r !== "reconnecting" ? H(`line.${r}`) : ""
 			})]
 		}),
-		e.model.value && Y(fg, {
+		e.model.value && Y(dg, {
 			chat: e,
 			title: t
 		}),
 		ns && Y(Z, {
 			bare: !0,
-			iconLabel: W("menu.close"),
+			iconLabel: H("menu.close"),
 			icon: as,
 			onClick: () => Q("close")
 		})
 	] });
 }
-function fg({ chat: e, title: t }) {
-	let n = V(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
-	N(() => {
+function dg({ chat: e, title: t }) {
+	let n = z(!1), r = N(null), i = e.model.value, a = !!e.push.choice.value;
+	M(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -3840,8 +3840,8 @@ function fg({ chat: e, title: t }) {
 		},
 		children: [Y(Z, {
 			bare: !0,
-			iconLabel: W("menu.open"),
-			icon: ss,
+			iconLabel: H("menu.open"),
+			icon: os,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -3852,83 +3852,83 @@ function fg({ chat: e, title: t }) {
 			children: [
 				Y(Z, {
 					bare: !0,
-					icon: hs,
-					onClick: o(() => i && _h(i, t)),
-					children: W("menu.save")
+					icon: ms,
+					onClick: o(() => i && gh(i, t)),
+					children: H("menu.save")
 				}),
 				Y(Z, {
 					bare: !0,
-					icon: rc,
-					"aria-pressed": rm.value,
+					icon: nc,
+					"aria-pressed": nm.value,
 					onClick: () => {
-						rm.value = !rm.value;
+						nm.value = !nm.value;
 					},
-					children: [W("menu.sound"), rm.value ? Y(cs, {}) : null]
+					children: [H("menu.sound"), nm.value ? Y(ss, {}) : null]
 				}),
-				_p.value && !e.ended.value && Y(Z, {
+				gp.value && !e.ended.value && Y(Z, {
 					bare: !0,
 					id: "notify",
-					icon: os,
+					icon: gs,
 					"aria-pressed": a,
 					onClick: () => e.push.toggle(),
-					children: [W("notify.button"), a ? Y(cs, {}) : null]
+					children: [H("notify.button"), a ? Y(ss, {}) : null]
 				}),
 				e.ended.value ? Y(Z, {
 					bare: !0,
-					icon: _s,
+					icon: gs,
 					onClick: o(() => e.again()),
-					children: W("menu.new")
+					children: H("menu.new")
 				}) : Y(Z, {
 					bare: !0,
 					id: "end",
-					icon: gs,
+					icon: hs,
 					onClick: o(() => e.end()),
-					children: W("menu.end")
+					children: H("menu.end")
 				})
 			]
 		})]
 	});
 }
-function pg({ name: e, text: t, onClose: n }) {
+function fg({ name: e, text: t, onClose: n }) {
 	return Y("div", {
 		class: "peek",
 		children: [
-			Y(ac, {
+			Y(ic, {
 				name: e,
 				highlighted: !0
 			}),
 			Y("button", {
 				type: "button",
 				class: "said",
-				"aria-label": W("peek.open"),
+				"aria-label": H("peek.open"),
 				onClick: () => Q("open"),
 				children: [Y("b", {
 					dir: "auto",
 					children: e
 				}), Y("span", {
 					dir: "auto",
-					children: su(t)
+					children: ou(t)
 				})]
 			}),
 			Y(Z, {
 				bare: !0,
-				iconLabel: W("menu.close"),
-				icon: gs,
+				iconLabel: H("menu.close"),
+				icon: hs,
 				onClick: n
 			})
 		]
 	});
 }
-function mg({ service: e }) {
+function pg({ service: e }) {
 	var t;
 	let n = e?.open === !1;
 	return Y("div", {
 		class: "hello",
 		children: [
-			Y("h2", { children: n ? (t = e.opens_at) ? pi(Date.now(), t) === 0 ? W("form.opensToday", { time: G(t) }) : W("form.opens", {
-				day: mi(t),
-				time: G(t)
-			}) : W("form.closed") : W("form.hello") }),
+			Y("h2", { children: n ? (t = e.opens_at) ? hi(Date.now(), t) === 0 ? H("form.opensToday", { time: U(t) }) : H("form.opens", {
+				day: gi(t),
+				time: U(t)
+			}) : H("form.closed") : H("form.hello") }),
 			e?.greeting && !n && Y("p", {
 				dir: "auto",
 				children: e.greeting
@@ -3944,23 +3944,23 @@ function mg({ service: e }) {
 	});
 }
 // src/chat/main.tsx
-var hg = document.documentElement;
-hg.classList.toggle("framed", ns), ["light", "dark"].includes(J.theme) && hg.classList.add(J.theme);
-function gg() {
-	let e = J.theme ? J.theme === "dark" : _g.matches;
-	for (let [t, n] of Object.entries(mo(J.accent, e) ?? {})) hg.style.setProperty(t, n);
+var mg = document.documentElement;
+mg.classList.toggle("framed", ns), ["light", "dark"].includes(J.theme) && mg.classList.add(J.theme);
+function hg() {
+	let e = J.theme ? J.theme === "dark" : gg.matches;
+	for (let [t, n] of Object.entries(mo(J.accent, e) ?? {})) mg.style.setProperty(t, n);
 }
-var _g = matchMedia("(prefers-color-scheme: dark)");
-_g.addEventListener("change", gg), gg();
-var e_ = document.getElementById("page"), t_ = z(null), n_ = J.notify || J.unsubscribe ? null : new fh(t_), r_ = async function(e, t) {
-	let n = hr(e, t);
+var gg = matchMedia("(prefers-color-scheme: dark)");
+gg.addEventListener("change", hg), hg();
+var _g = document.getElementById("page"), e_ = L(null), t_ = J.notify || J.unsubscribe ? null : new dh(e_), n_ = async function(e, t) {
+	let n = _r(e, t);
 	try {
-		await Promise.all(fr.map((e) => e(n)));
+		await Promise.all(mr.map((e) => e(n)));
 	} catch {
-		await Promise.all(fr.map((e) => e("en")));
+		await Promise.all(mr.map((e) => e("en")));
 	}
-	H.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = H.value, document.documentElement.dir = dr.includes(n) ? "rtl" : "ltr";
-}([J.language, ...navigator.languages].filter(Boolean), ai), i_ = async function(e) {
+	B.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = B.value, document.documentElement.dir = pr.includes(n) ? "rtl" : "ltr";
+}([J.language, ...navigator.languages].filter(Boolean), si), r_ = async function(e) {
 	let t = { language: J.language || navigator.language };
 	try {
 		return await la(() => q("GET /v1/services/{service}", {
@@ -3968,24 +3968,24 @@ var e_ = document.getElementById("page"), t_ = z(null), n_ = J.notify || J.unsub
 			query: t
 		}));
 	} catch (e) {
-		if (e instanceof oa) return null;
+		if (e instanceof K) return null;
 		throw e;
 	}
 }(J.service).then((e) => {
-	t_.value = e, e?.track_page && Q("track"), em(e);
+	e_.value = e, e?.track_page && Q("track"), _p(e);
 });
-hg.classList.add("early"), Promise.race([Promise.all([r_, i_]), ta(500)]).then(() => hg.classList.remove("early")), e_ && function(t, n) {
+mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), na(500)]).then(() => mg.classList.remove("early")), _g && function(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(n_ ? Y(
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], D(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), ce(a, n.__k, o), n.__k.props.children = null;
+}(t_ ? Y(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = J.title || mh(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = J.title || ph(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = dm.value ? null : e.peek.value;
-		return N(() => Q("unread", { count: i }), [i]), N(() => {
+		let a = um.value ? null : e.peek.value;
+		return M(() => Q("unread", { count: i }), [i]), M(() => {
 			document.documentElement.classList.toggle("peeks", !!a), Q("peek", { on: !!a });
-		}, [!!a]), a ? Y(pg, {
+		}, [!!a]), a ? Y(fg, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : Y("main", {
@@ -3994,17 +3994,17 @@ hg.classList.add("early"), Promise.race([Promise.all([r_, i_]), ta(500)]).then((
 				e.key === "Escape" && Q("close");
 			},
 			children: [
-				Y(dg, {
+				Y(ug, {
 					chat: e,
 					title: n
 				}),
-				r && Y(mg, { service: t }),
-				Y(lg, {
+				r && Y(pg, { service: t }),
+				Y(cg, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Y(eg, {
+				Y(_h, {
 					chat: e,
 					title: n
 				})
@@ -4012,14 +4012,14 @@ hg.classList.add("early"), Promise.race([Promise.all([r_, i_]), ta(500)]).then((
 		});
 	},
 	{
-		chat: n_,
-		service: t_
+		chat: t_,
+		service: e_
 	}
 ) : Y(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = V("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || mh(J.service, e?.title), a = async () => {
-			if (!n) return _p.value?.subscribeForOpener(e?.vapid_key ?? "");
+		let t = z("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || ph(J.service, e?.title), a = async () => {
+			if (!n) return gp.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
 			await la(() => q("POST /v1/sessions/{session}/unsubscribe", {
 				path: { session: t },
@@ -4035,21 +4035,21 @@ hg.classList.add("early"), Promise.race([Promise.all([r_, i_]), ta(500)]).then((
 				}),
 				Y("p", {
 					role: "status",
-					children: W(`${r}.${t.value}`)
+					children: H(`${r}.${t.value}`)
 				}),
 				Y(Z, {
 					primary: !0,
 					hidden: t.value === "done",
-					disabled: !n && !_p.value,
+					disabled: !n && !gp.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
-					children: W(`${r}.button`)
+					children: H(`${r}.button`)
 				})
 			]
 		});
 	},
-	{ service: t_ }
-), e_), Q("ready"), window.addEventListener("hashchange", () => location.reload());
-var a_ = () => {
+	{ service: e_ }
+), _g), Q("ready"), window.addEventListener("hashchange", () => location.reload());
+var i_ = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", a_), a_(), B(() => Q("talking", { on: !!n_?.model.value && !n_.ended.value }));
+window.addEventListener("focus", i_), i_(), R(() => Q("talking", { on: !!t_?.model.value && !t_.ended.value }));

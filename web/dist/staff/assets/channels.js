@@ -403,7 +403,7 @@ function ti(e) {
 	return e.code === "session_open" ? B("new.open") : e.code === "not_allowed" && e.field === "to" ? B("new.blocked") : re(e);
 }
 function ni({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: r, error: i, run: a } = b(ti), o = J(j.value?.channels, e), s = p(""), l = p({}), d = p(e.name), f = p(""), m = nt({
+	let { busy: r, error: i, run: a } = b(ti), o = J(j.value?.channels, e), s = p(""), l = p({}), d = p(e.name === "Customer" ? "" : e.name), f = p(""), m = nt({
 		body: "",
 		key: ""
 	}), h = o.find((e) => e.channel === s.value) ?? o[0];

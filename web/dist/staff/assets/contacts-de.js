@@ -6,6 +6,7 @@ var e = {
 	menu: "Aktionen für den Kontakt",
 	save: "Speichern",
 	showMore: "Mehr anzeigen",
+	notRouted: "Die Kontaktdaten sind ausgeblendet, weil Ihnen dieses Gespräch nicht zugeteilt wurde.",
 	summaryOnly: "Verlauf und Notizen sehen Sie, während Sie ein Gespräch dieses Kontakts bearbeiten.",
 	"field.identity": "Anmeldung",
 	"field.channel": "Adresse",

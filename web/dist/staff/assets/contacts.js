@@ -8,6 +8,7 @@ var L = b({
 	menu: "Contact actions",
 	save: "Save",
 	showMore: "Show more",
+	notRouted: "Contact details are hidden, because this conversation was not routed to you.",
 	summaryOnly: "You can see a contact's history and notes while you handle one of their conversations.",
 	"field.identity": "Login",
 	"field.channel": "Address",
@@ -778,7 +779,7 @@ function nr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 }
 // src/contacts/ContactPanel.tsx
 function rr({ contact: t, conversation: n, status: r, actions: i, readOnly: a = !1, selected: s, onOpen: c, children: l }) {
-	let u = o(null), { busy: d, error: f, run: p } = v(), { value: h } = t.profile.data, { value: g } = t.profile.problem, _ = h?.identifiers ?? [], b = h ? nt(h, n?.attributes) : n?.attributes ?? {}, x = h?.attributes.name ?? n?.name ?? (h ? z(h) : ""), C = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== x) && !V(e, t, _)), w = h !== null && !a, T = (e) => () => u.value = e;
+	let u = o(null), { busy: d, error: f, run: p } = v(), { value: h } = t.profile.data, { value: g } = t.profile.problem, _ = h?.identifiers ?? [], b = h ? nt(h, n?.attributes) : n?.attributes ?? {}, x = h?.attributes.name ?? n?.name ?? (h ? z(h) : ""), C = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== x) && !V(e, t, _)), w = !h && g?.code === "not_allowed" && g.details.field === "through", T = h !== null && !a, E = (e) => () => u.value = e;
 	return S(N, { children: [
 		S("section", {
 			class: "contact-section contact-profile",
@@ -798,23 +799,23 @@ function rr({ contact: t, conversation: n, status: r, actions: i, readOnly: a = 
 								children: x
 							}), r]
 						}),
-						w && S(te, {
+						T && S(te, {
 							label: L("menu"),
 							icon: ee,
 							children: [
 								S(j, {
 									bare: !0,
-									onClick: T("edit"),
+									onClick: E("edit"),
 									children: L("edit.title")
 								}),
 								S(j, {
 									bare: !0,
-									onClick: T("find"),
+									onClick: E("find"),
 									children: L("merge.find")
 								}),
 								n && S(j, {
 									bare: !0,
-									onClick: T("link"),
+									onClick: E("link"),
 									children: L("link.title")
 								})
 							]
@@ -841,27 +842,31 @@ function rr({ contact: t, conversation: n, status: r, actions: i, readOnly: a = 
 					addLabel: L("tags.add"),
 					tags: h?.tags ?? [],
 					available: m(n?.unit),
-					onChange: w ? (e) => void p(() => t.changeTags(e)) : void 0
+					onChange: T ? (e) => void p(() => t.changeTags(e)) : void 0
 				}),
 				n && S(ln, {
 					session: n.session,
 					revision: n.revision
 				}),
-				S(y, { text: f.value || (g && !a ? e(g) : "") })
+				w && !a && S("p", {
+					class: "small-text soft",
+					children: L("notRouted")
+				}),
+				S(y, { text: f.value || (g && !a && !w ? e(g) : "") })
 			]
 		}),
 		S(nr, {
 			title: L("duplicates.title"),
 			contacts: h?.duplicates ?? [],
 			action: L("merge.go"),
-			onSelect: w ? (e) => u.value = { merge: e } : null
+			onSelect: T ? (e) => u.value = { merge: e } : null
 		}),
 		S(nr, {
 			title: L("members.title"),
 			contacts: h?.members ?? [],
 			action: L("members.split"),
 			disabled: d.value,
-			onSelect: w ? (e) => void p(() => t.split(e.contact_id)) : null
+			onSelect: T ? (e) => void p(() => t.split(e.contact_id)) : null
 		}),
 		S(an, {
 			contact: t,

@@ -43,7 +43,8 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
   const channels = startableChannels(choices.value?.channels, recipient);
   const chosen = useSignal("");
   const typedAddresses = useSignal<Record<string, string>>({});
-  const name = useSignal(recipient.name);
+  // "Customer" is the server's name for a customer who gave none.
+  const name = useSignal(recipient.name === "Customer" ? "" : recipient.name);
   const text = useSignal("");
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot start two conversations. */
   const attempt = useRef({ body: "", key: "" });

@@ -99,11 +99,11 @@ test("the timeline shows a pending file, a skipped message and a reason that it 
   const store = new Store("sessionStorage", "test.");
   const model = new ConversationModel({ session: "s", store, isMe: () => false, transmit: () => {}, reconnect: () => {} });
   const records = [record(2, "skipped", { reason: "reply_window_closed" }), record(3, "failed", { reason: "later" })];
-  model.events.value = journal(TARGET, say(undefined), say(undefined), pending, ...records);
+  model.events.value = journal(TARGET, say(undefined), say(undefined), pending, ...records, say(undefined));
   const root = document.createElement("div");
   render(<StaffTimeline model={model} />, root);
   expect([...root.querySelectorAll(".delivery, .placeholder .small-text")].map(({ textContent }) => textContent?.trim())).toEqual(
-    ["Not sent: The reply window was closed.", "Failed", "Receiving the file"],
+    ["Not sent: The reply window was closed.", "Failed", "Receiving the file", "Sending"],
   );
   expect(root.querySelector("button")).toBeNull();
 });

@@ -8,6 +8,7 @@ const de: ContactTexts = {
   menu: "Aktionen für den Kontakt",
   save: "Speichern",
   showMore: "Mehr anzeigen",
+  notRouted: "Die Kontaktdaten sind ausgeblendet, weil Ihnen dieses Gespräch nicht zugeteilt wurde.",
   summaryOnly: "Verlauf und Notizen sehen Sie, während Sie ein Gespräch dieses Kontakts bearbeiten.",
 
   "field.identity": "Anmeldung",

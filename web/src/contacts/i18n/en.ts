@@ -6,6 +6,7 @@ const en = {
   menu: "Contact actions",
   save: "Save",
   showMore: "Show more",
+  notRouted: "Contact details are hidden, because this conversation was not routed to you.",
   summaryOnly: "You can see a contact's history and notes while you handle one of their conversations.",
 
   "field.identity": "Login",
