@@ -114,10 +114,6 @@ pub struct Provider {
     pub address_rate: Option<AddressRate>,
     /// Whether the provider reports delivery or reading. Otherwise "sent" is final.
     pub receipts: bool,
-    /// Whether a receipt or an echo can confirm a send whose outcome is unknown.
-    pub confirms_sends: bool,
-    /// Text messages written within this time are joined, to save quota.
-    pub join_within: Option<Duration>,
 }
 
 impl Default for Provider {
@@ -129,8 +125,6 @@ impl Default for Provider {
             renewable_token: false,
             address_rate: None,
             receipts: false,
-            confirms_sends: false,
-            join_within: None,
         }
     }
 }

@@ -63,7 +63,6 @@ impl ChannelAdapter for Twilio {
             response_deadline: Duration::from_secs(15),
             media_hosts: &["api.twilio.com", "*.twiliocdn.com", "s3-external-1.amazonaws.com"],
             receipts: true,
-            confirms_sends: true,
             ..Provider::default()
         }
     }

@@ -49,7 +49,6 @@ impl ChannelAdapter for WeChat {
             response_deadline: Duration::from_secs(5),
             media_hosts: &["*.qq.com", "*.qpic.cn"],
             renewable_token: true,
-            join_within: Some(Duration::from_secs(2)),
             ..Provider::default()
         }
     }

@@ -46,7 +46,6 @@ impl ChannelAdapter for X {
         Provider {
             media_hosts: &["ton.twitter.com", "ton.x.com", "*.twimg.com"],
             receipts: true,
-            confirms_sends: true,
             ..Provider::default()
         }
     }

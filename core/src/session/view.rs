@@ -29,7 +29,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// The reader of an event webhook, which is no party: it sees what an API key sees, or what all customers see.
+    /// The reader of an event webhook, which sees what an API key sees, or what all customers see.
     #[must_use]
     pub const fn of_webhook(for_staff: bool) -> Self {
         let level = if for_staff { Level::Staff } else { Level::Customer };

@@ -51,9 +51,9 @@ struct WebhookReplayed {
 
 /// Post a conversation's events to a webhook again
 ///
-/// Admins only. The events keep their `webhook-id`, so repeating the call is harmless. One call posts for about
-/// five seconds and stops at the first error; repeat it with `from` set to `next` until that is null. The
-/// conversation is then no longer listed under `GET /v1/records?undelivered=NAME`.
+/// Admins only. The events keep their `webhook-id`, so repeating the call is harmless. One call posts for
+/// about five seconds and stops at the first error; repeat it with `from` set to `next` until that is null.
+/// The conversation is then no longer listed under `GET /v1/records?undelivered=NAME`.
 #[utoipa::path(post, path = "/v1/webhooks/{name}/replay", tag = "records", request_body = ReplayWebhook,
     responses((status = 200, body = WebhookReplayed), (status = 404, description = "no_webhook, no_session"),
         (status = 409, description = "level_too_low")))]

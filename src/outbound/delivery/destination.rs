@@ -11,8 +11,8 @@ use crate::outbound::circuit_breaker::{COOLDOWN, CircuitBreaker};
 use crate::session::event::{DeliveryReason, TargetKind};
 use crate::shard::api::messaging::delivery::{Deferral, Outcome};
 
-/// Attempts that may wait for a permit. Further ones are deferred at once, so that a destination that hangs keeps
-/// a bounded number of sessions in memory.
+/// Attempts that may wait for a permit. Further ones are deferred at once, so that a destination that hangs
+/// keeps a bounded number of sessions in memory.
 const WAITING_MAX: usize = 512;
 /// A failing destination is logged at most once per this interval.
 const WARNING_INTERVAL: Duration = Duration::from_secs(300);

@@ -12,8 +12,8 @@ const CAPACITY: Duration = Duration::from_secs(1);
 pub(super) struct TokenBucket(Mutex<Duration>);
 
 impl TokenBucket {
-    /// Takes a token, and returns how long to wait for it. If that exceeds `wait_max`, it takes none and returns
-    /// the wait as the error.
+    /// Takes a token, and returns how long to wait for it. If that exceeds `wait_max`, it takes none and
+    /// returns the wait as the error.
     pub(super) fn take(
         &self,
         now: Duration,

@@ -90,7 +90,6 @@ impl ChannelAdapter for Messenger {
             response_deadline: Duration::from_secs(5),
             media_hosts: MEDIA_HOSTS,
             receipts: true,
-            confirms_sends: true,
             ..Provider::default()
         }
     }

@@ -69,7 +69,6 @@ impl ChannelAdapter for WhatsApp {
             media_hosts: &["*.fbsbx.com", "*.fbcdn.net"],
             address_rate: Some(AddressRate { interval: Duration::from_secs(6), burst: 45 }),
             receipts: true,
-            confirms_sends: true,
             ..Provider::default()
         }
     }

@@ -7,6 +7,7 @@ use crate::session::event::{
 use crate::session::state::messaging::delivery::{
     HeadProgress, Outbox, QueuedMessage, TargetState, TrackedMessage, Undelivered,
 };
+use crate::session::state::messaging::sending::Sender;
 use crate::session::{ParkStage, Reader, Session};
 use crate::types::Seq;
 
@@ -90,7 +91,13 @@ impl Session {
         }
     }
 
+    fn joinable_bytes(&self, event: &Event) -> Option<u32> {
+        let EventKind::Message { text, rich: None, meta: None } = &event.what else { return None };
+        u32::try_from(text.len()).ok().filter(|_| matches!(self.sender(&event.by), Sender::Automatic))
+    }
+
     fn mark_pending(&mut self, index: usize, event: &Event) {
+        let joinable_bytes = self.joinable_bytes(event);
         let state = &mut self.messaging.delivery.targets[index];
         let before = std::mem::replace(&mut state.pending_seq, event.seq);
         match (state.target.kind, &mut self.messaging.delivery.outbox) {
@@ -98,7 +105,7 @@ impl Session {
             (TargetKind::Webhook, _) if before <= state.sent_seq => {
                 state.sent_seq = Seq(event.seq.0.saturating_sub(1));
             }
-            (TargetKind::Channel, Some(outbox)) => outbox.enqueue(event, event.seq, 0),
+            (TargetKind::Channel, Some(outbox)) => outbox.enqueue(event, (event.seq, 0), joinable_bytes),
             (TargetKind::Channel | TargetKind::Webhook | TargetKind::Push | TargetKind::Email, _) => {}
         }
     }
@@ -124,6 +131,12 @@ impl Session {
         let delivery = &mut self.messaging.delivery;
         let Some(state) = delivery.targets.iter_mut().find(|state| state.id == record.target) else { return };
         if let (TargetKind::Channel, Some(outbox)) = (state.target.kind, &mut delivery.outbox) {
+            // A message that is sent out of turn shared the request of the first one, and so used no quota.
+            let is_joined = outbox.queue.front().is_some_and(|first| first.message != record.seq);
+            let history = self.messaging.sending.history.as_mut();
+            if let Some(history) = history.filter(|_| is_joined && record.outcome == DeliveryOutcome::Sent) {
+                history.sent = history.sent.saturating_sub(1);
+            }
             outbox.record(event, record);
             let unsettled = outbox.queue.front().map(|next| Seq(next.position.0.saturating_sub(1)));
             state.sent_seq = unsettled.unwrap_or(state.pending_seq);
@@ -158,7 +171,7 @@ impl Session {
         let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
         let part = outbox.find(message).and_then(|tracked| tracked.failed_part).unwrap_or(0);
         outbox.tracked.retain(|tracked| tracked.message != message);
-        outbox.enqueue(event, message, part);
+        outbox.enqueue(event, (message, part), None);
         state.pending_seq = event.seq;
         self.forget_repaired_failures();
     }
@@ -177,7 +190,8 @@ impl Session {
         }
     }
 
-    /// A channel is no longer undelivered once all of its failed messages were resent or turned out to be sent.
+    /// A channel is no longer undelivered once all of its failed messages were resent or turned out to be
+    /// sent.
     fn forget_repaired_failures(&mut self) {
         let is_repaired = |outbox: &Outbox| outbox.tracked.iter().all(|known| known.failed_part.is_none());
         if self.messaging.delivery.undelivered.is_empty()
@@ -191,11 +205,17 @@ impl Session {
 }
 
 impl Outbox {
-    fn enqueue(&mut self, event: &Event, message: Seq, part: u32) {
+    fn enqueue(&mut self, event: &Event, (message, part): (Seq, u32), joinable_bytes: Option<u32>) {
         if self.queue.is_empty() {
             self.head = HeadProgress::starting_at(event);
         }
-        self.queue.push_back(QueuedMessage { message, position: event.seq, at: event.at, part });
+        self.queue.push_back(QueuedMessage {
+            message,
+            position: event.seq,
+            at: event.at,
+            part,
+            joinable_bytes,
+        });
     }
 
     fn record(&mut self, event: &Event, record: &DeliveryRecorded) {

@@ -19,8 +19,8 @@ const WEBHOOKS_MAX: usize = 4;
 const QUEUED_MESSAGES_MAX: usize = 1_000;
 
 impl Session {
-    /// Decides the worker's record of an attempt. It may follow `Stopped`, and changes nothing if it is out of
-    /// date.
+    /// Decides the worker's record of an attempt. It may follow `Stopped`, and changes nothing if it is out
+    /// of date.
     pub(super) fn record_delivery(
         &self,
         request: &ActRequest,
@@ -76,8 +76,8 @@ const fn audience(kind: TargetKind) -> Audience {
 }
 
 impl DecisionBuilder<'_> {
-    /// Adds a target, or replaces the one with the same kind, name, party and device. An unchanged target causes
-    /// no event.
+    /// Adds a target, or replaces the one with the same kind, name, party and device. An unchanged target
+    /// causes no event.
     pub(in crate::session::decide) fn add_target(
         &mut self,
         target: DeliveryTarget,
@@ -149,7 +149,18 @@ impl DecisionBuilder<'_> {
         let completes = is_sent && !record.more && record.part.saturating_add(1) == next.part;
         if record.part == next.part {
             let possibly_duplicated = record.possibly_duplicated || is_sent && next.is_repeated;
-            self.record_delivery(DeliveryRecorded { possibly_duplicated, ..record.clone() }, id);
+            let record = DeliveryRecorded { possibly_duplicated, ..record.clone() };
+            let joined = self
+                .state
+                .joined_messages(self.rules.center)
+                .filter(|_| record.outcome.is_final() && !record.more);
+            for seq in joined.into_iter().flatten() {
+                self.record_delivery(
+                    DeliveryRecorded { seq, part: 0, provider_id: None, ..record.clone() },
+                    None,
+                );
+            }
+            self.record_delivery(record, id);
         } else if completes {
             self.record_delivery(record.clone(), id);
         }
@@ -168,8 +179,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Decides a receipt or our own echo by its `correlation` or `watermark`. `provider` is the provider's id of
-    /// the message, with the id that is derived from it. A receipt that tells nothing new causes no event.
+    /// Decides a receipt or our own echo by its `correlation` or `watermark`. `provider` is the provider's id
+    /// of the message, with the id that is derived from it. A receipt that tells nothing new causes no event.
     pub(in crate::session::decide) fn channel_receipt(
         &mut self,
         receipt: &ChannelReceipt,

@@ -3,10 +3,15 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use crate::center::Center;
 use crate::codec::{Redacted, Row};
 use crate::session::Session;
 use crate::session::event::{DeliveryTarget, ReceiptStatus, TargetId, TargetKind};
 use crate::types::{Seq, Time};
+
+/// Bytes of the texts that share a request, with their separators. They must fit one part on every channel
+/// with a quota.
+const JOINED_BYTES_MAX: u32 = 1_500;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct DeliveryState {
@@ -83,6 +88,9 @@ pub(crate) struct QueuedMessage {
     /// The next part to send.
     #[store(4, default)]
     pub(crate) part: u32,
+    /// The size of a plain text from a flow or bot, which may share a request with its neighbors.
+    #[store(5)]
+    pub(crate) joinable_bytes: Option<u32>,
 }
 
 /// What is recorded about the next request.
@@ -214,7 +222,7 @@ impl Session {
     #[must_use]
     pub fn next_send(&self) -> Option<NextSend> {
         let outbox = self.messaging.delivery.outbox.as_deref()?;
-        let (QueuedMessage { message, position, at, part }, head) = (*outbox.queue.front()?, outbox.head);
+        let (QueuedMessage { message, position, at, part, .. }, head) = (*outbox.queue.front()?, outbox.head);
         Some(NextSend {
             target: self.channel_target()?.id,
             message,
@@ -226,6 +234,21 @@ impl Session {
             is_unknown: head.is_unknown,
             is_repeated: head.is_repeated,
         })
+    }
+
+    /// The further messages that share the next request to save quota: plain texts that a flow or bot wrote
+    /// at the same instant. `None` if the request cannot be shared.
+    #[must_use]
+    pub fn joined_messages(&self, center: &Center) -> Option<Vec<Seq>> {
+        let mut queue = self.messaging.delivery.outbox.as_ref()?.queue.iter();
+        let first = queue.next()?;
+        let mut bytes = first.joinable_bytes?;
+        center.configured_channel(&self.channel_target()?.target.name)?.reply_window()?.quota?;
+        let joined = queue.map_while(|queued| {
+            bytes = bytes.saturating_add(queued.joinable_bytes?).saturating_add(2);
+            (queued.at == first.at && bytes <= JOINED_BYTES_MAX).then_some(queued.message)
+        });
+        Some(joined.collect())
     }
 
     /// Whether a receipt has reported what became of a message that the provider accepted.

@@ -62,6 +62,7 @@ pub struct OutgoingMessage {
     pub conversation: Arc<Session>,
     /// The address to send to.
     pub address: String,
+    /// On a channel with a quota, its text may include those of the following messages.
     pub event: Arc<Event>,
     /// The event's `seq`, or that of the request to resend it.
     pub position: Seq,

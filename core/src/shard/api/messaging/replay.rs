@@ -20,8 +20,8 @@ pub struct Replayed {
 
 /// Replays event webhooks. The caller checks access.
 pub trait WebhookReplay {
-    /// Posts the events of the webhook's current subscription in order, starting at `from`, for a bounded time.
-    /// Reaching the end removes the conversation from the webhook's list of undelivered records.
+    /// Posts the events of the webhook's current subscription in order, starting at `from`, for a bounded
+    /// time. Reaching the end removes the conversation from the webhook's list of undelivered records.
     fn replay_webhook(
         self: Arc<Self>,
         name: String,

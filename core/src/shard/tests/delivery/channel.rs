@@ -218,3 +218,23 @@ fn a_message_fails_after_retry_for_or_when_its_channel_is_removed() {
         assert_eq!(world.outcomes((&node, id), 5, 0).await[4], "Failed Unconfigured");
     });
 }
+
+#[test]
+fn texts_that_a_flow_writes_at_once_share_a_request_on_a_channel_with_a_quota() {
+    let world = World::new();
+    let service = CHANNEL.split("kind = ").next().unwrap().replace("quiet", "chatty");
+    let wechat = "kind = 'wechat'\nservice = 'inbox'\napi_url = 'http://127.0.0.1:9'\napp_id = 'wx1'\n\
+        account_id = 'gh_1'\napp_secret = '0123456789abcdef0123456789abcdef'\ntoken = '0123456789abcdef'\n\
+        aes_key = 'AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA'\n";
+    let flow = "[[flow.chatty]]\nstep = 'a'\nsay = 'One'\n[[flow.chatty]]\nstep = 'b'\nsay = 'Two'\n\
+        [[flow.chatty]]\nstep = 'agent'\nqueue = 'support'\n";
+    live(async {
+        let (node, _) = world.start(&[&service, wechat, flow].concat()).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        assert_eq!(world.outcomes((&node, id), 2, 0).await, ["Sent", "Sent"]);
+        reply(&node, id, "Three").await;
+        let calls = world.calls(2, 0).await;
+        assert_eq!(world.receiver.texts(), ["One\n\nTwo", "Three"]);
+        assert_eq!(message(&calls[1]).conversation.send_history().sent, 2);
+    });
+}

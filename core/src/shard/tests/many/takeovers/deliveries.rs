@@ -1,5 +1,5 @@
-//! Deliveries while owners crash, are cut off and drain: nothing is lost, the order holds, and every duplicate on
-//! a channel is marked.
+//! Deliveries while owners crash, are cut off and drain: nothing is lost, the order holds, and every
+//! duplicate on a channel is marked.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! When a delivery is tried again. The backoff equals the age of what is pending, so it needs no stored count of
-//! attempts. Pure.
+//! When a delivery is tried again. The backoff equals the age of what is pending, so it needs no stored count
+//! of attempts. Pure.
 
 use std::time::Duration;
 

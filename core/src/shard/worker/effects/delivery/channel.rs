@@ -1,5 +1,5 @@
-//! Sends a session's messages to its channel, part by part. A request starts only after the previous record is
-//! published, so a former owner can have sent only the first unrecorded one (protocol rules D2 and D3).
+//! Sends a session's messages to its channel, part by part. A request starts only after the previous record
+//! is published, so a former owner can have sent only the first unrecorded one (protocol rules D2 and D3).
 
 use std::sync::Arc;
 
@@ -93,7 +93,15 @@ async fn send(
     (conversation, address): (Arc<Session>, String),
     next: NextSend,
 ) -> Result<Outcome, ReadError> {
-    let event = source.event(next.message).await?;
+    let mut event = source.event(next.message).await?;
+    for seq in conversation.joined_messages(&sender.center).unwrap_or_default() {
+        let further = source.event(seq).await?;
+        if let (EventKind::Message { text, .. }, EventKind::Message { text: more, .. }) =
+            (&mut Arc::make_mut(&mut event).what, &further.what)
+        {
+            *text = format!("{text}\n\n{more}");
+        }
+    }
     let meta = event.what.meta();
     if let Some(reason) = meta.and_then(|meta| meta.skip) {
         return Ok(Outcome::Skipped(reason));
@@ -137,6 +145,10 @@ impl Worker {
             at.journal.chain.iter().any(|(epoch, last)| *epoch < self.epoch && next.changed.0 <= *last);
         if is_inherited && !next.is_repeated && !drops_duplicates(channel) {
             return Plan::Report(report(&next, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
+        }
+        if at.now <= at.worker_time(next.since) && at.session.joined_messages(&at.center).is_some() {
+            // Once the clock has moved on, no further message can join the request.
+            return Plan::Hold(at.worker_time(next.since).plus(1));
         }
         let pace = &run.channel;
         if pace.retried == (next.position, next.part) && at.now < run.retry_at {

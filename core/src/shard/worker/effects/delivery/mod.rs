@@ -222,8 +222,8 @@ impl Worker {
         Some(())
     }
 
-    /// Decides and appends a report, bypassing the queue of inputs: it must neither be dropped when the store is
-    /// busy, nor count as a duplicate. Returns false if that is not possible now.
+    /// Decides and appends a report, bypassing the queue of inputs: it must neither be dropped when the store
+    /// is busy, nor count as a duplicate. Returns false if that is not possible now.
     fn append_report(&mut self, journal: &mut OpenJournal, report: &Input) -> bool {
         if !Self::accepts_changes(journal) || journal.stage.is_leaving() {
             return false;
@@ -255,8 +255,8 @@ impl Worker {
         self.after_change(journal);
     }
 
-    /// Whether the session may become dormant without the usual time of disuse: it has stopped, and waits only
-    /// for its webhooks.
+    /// Whether the session may become dormant without the usual time of disuse: it has stopped, and waits
+    /// only for its webhooks.
     pub(crate) fn waits_only_for_webhooks(journal: &OpenJournal) -> bool {
         journal.deliveries.wake_at().is_some()
             && journal.session().is_some_and(|own| own.phase() == Phase::Stopped)
@@ -276,8 +276,8 @@ impl Worker {
         }
     }
 
-    /// Records the progress of webhooks before a release. Returns how much longer the release may take, because
-    /// requests are running.
+    /// Records the progress of webhooks before a release. Returns how much longer the release may take,
+    /// because requests are running.
     pub(crate) fn begin_draining(&mut self, journals: &mut Journals) -> Duration {
         journals.all_open().for_each(|journal| self.run_deliveries(journal));
         if !journals.all_open().any(|journal| journal.deliveries.has_unrecorded_request()) {

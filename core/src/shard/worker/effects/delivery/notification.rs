@@ -1,5 +1,5 @@
-//! Sends push notifications and resume email. One attempt covers everything that the customer has not read; the
-//! session decides when one is due.
+//! Sends push notifications and resume email. One attempt covers everything that the customer has not read;
+//! the session decides when one is due.
 
 use std::sync::Arc;
 

@@ -98,7 +98,8 @@ impl Deliveries {
         self.0.iter().filter_map(due).min()
     }
 
-    /// Whether a customer could get a duplicate if this owner ended now. A webhook's consumer drops duplicates.
+    /// Whether a customer could get a duplicate if this owner ended now. A webhook's consumer drops
+    /// duplicates.
     pub fn has_unrecorded_request(&self) -> bool {
         self.0.iter().any(|run| run.kind != TargetKind::Webhook && run.is_unrecorded())
     }

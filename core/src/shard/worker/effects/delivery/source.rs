@@ -40,8 +40,8 @@ impl Worker {
 }
 
 impl EventSource {
-    /// The first of the events above `after` and at or below `last`: at least one if there is any, and at most
-    /// `limit`.
+    /// The first of the events above `after` and at or below `last`: at least one if there is any, and at
+    /// most `limit`.
     pub(super) async fn page(
         &self,
         (after, last): (Seq, Seq),

@@ -1,5 +1,5 @@
-//! Posts a session's events to a webhook, one per request and in order. Progress is recorded in batches, because
-//! the consumer drops duplicates.
+//! Posts a session's events to a webhook, one per request and in order. Progress is recorded in batches,
+//! because the consumer drops duplicates.
 
 use std::sync::Arc;
 
