@@ -26,7 +26,8 @@ const ENVELOPE: &str = "chat from sender_chat sender_business_bot via_bot forwar
 /// How the names of service messages start. Telegram writes them, not the customer.
 const SERVICE: &str = "new_chat_ left_chat_ chat_owner_ chat_background_ pinned_ message_auto_delete_ \
     write_access_ proximity_ boost_ forum_ general_forum_ video_chat_ giveaway_created giveaway_completed \
-    checklist_tasks_ poll_option_ suggested_post_ paid_message direct_message_ managed_bot_ community_";
+    checklist_tasks_ poll_option_ suggested_post_ paid_message direct_message_ managed_bot_ community_ \
+    refunded_payment connected_website delete_chat_ group_chat_ supergroup_chat_ channel_chat_ migrate_";
 
 /// The message; `None` if it has no content that can be shown.
 pub(super) fn read(body: &Value) -> Option<InboundMessage> {
@@ -46,12 +47,13 @@ pub(super) fn read(body: &Value) -> Option<InboundMessage> {
 
 /// The name of content that [`read`] does not know; `None` for a service message.
 pub(super) fn kind_name(body: &Value) -> Option<String> {
-    let is_content = |name: &&String| {
-        body[name.as_str()].is_object()
-            && ENVELOPE.split(' ').all(|known| known != name.as_str())
-            && SERVICE.split(' ').all(|prefix| !name.starts_with(prefix))
-    };
-    body.as_object()?.keys().find(is_content).cloned()
+    let mut names = body.as_object()?.keys().filter(|name| ENVELOPE.split(' ').all(|known| known != *name));
+    if names.clone().any(|name| SERVICE.split(' ').any(|prefix| name.starts_with(prefix))) {
+        return None;
+    }
+    // Content that the Bot API cannot represent arrives as a message without any.
+    let content = names.find(|name| body[name.as_str()].is_object());
+    Some(content.map_or("unknown", String::as_str).to_owned())
 }
 
 pub(super) fn full_name(person: &Value) -> String {

@@ -28,6 +28,8 @@ const ARRAYS: [(&str, Reader); 5] = [
 /// What the events of one change share.
 struct Change<'a> {
     account: String,
+    /// The business's own phone number.
+    number: &'a Value,
     contacts: &'a [Value],
 }
 
@@ -101,7 +103,11 @@ fn contact_ids(contact: &Value) -> Vec<Address> {
 impl<'a> Change<'a> {
     fn of(value: &'a Value) -> Self {
         let account = value["metadata"]["phone_number_id"].string().unwrap_or_default();
-        Self { account, contacts: value["contacts"].list() }
+        Self {
+            account,
+            number: &value["metadata"]["display_phone_number"],
+            contacts: value["contacts"].list(),
+        }
     }
 
     /// An event about the customer with these ids, completed from the matching contact. An item without ids
@@ -162,6 +168,10 @@ fn read_message(item: &Value) -> Result<(String, InboundKind), Ignored> {
         "revoke" => InboundKind::Delete { target: target("original_message_id")? },
         // The customer opened the chat without writing, which opens no reply window.
         "request_welcome" => return Err(Ignored::Notice),
+        // WhatsApp itself grants or revokes the permission to call.
+        "interactive" if item[name]["call_permission_reply"]["response_source"] == "automatic" => {
+            return Err(Ignored::Notice);
+        }
         _ => match content::read(item) {
             Some(message) => return Ok((id, InboundKind::Message(message))),
             None => InboundKind::Unsupported { kind: content::kind_name(item) },
@@ -192,7 +202,14 @@ fn echo(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
         InboundKind::Reaction { .. } => return Err(Ignored::Notice),
         other => other,
     };
-    change.event(item, addresses(&item["to_user_id"], &item["to"], &item["to_parent_user_id"]), id, kind)
+    // Some edits and deletions have the business in `to`, and the customer in `from`.
+    let is_reversed = !change.number.is_null() && item["to"] == *change.number;
+    let [user, phone, parent] = if is_reversed {
+        ["from_user_id", "from", "from_parent_user_id"]
+    } else {
+        ["to_user_id", "to", "to_parent_user_id"]
+    };
+    change.event(item, addresses(&item[user], &item[phone], &item[parent]), id, kind)
 }
 
 fn system(change: &Change<'_>, item: &Value, sender: Vec<Address>) -> Result<InboundEvent, Ignored> {

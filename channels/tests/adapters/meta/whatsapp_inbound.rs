@@ -9,7 +9,7 @@ use super::fixtures::*;
 use crate::samples::compact;
 
 fn change(field: &str, mut value: Value) -> Vec<InboundEvent> {
-    value["metadata"] = json!({"phone_number_id": "104"});
+    value["metadata"] = json!({"phone_number_id": "104", "display_phone_number": "15550111"});
     let body = json!({"object": "whatsapp_business_account", "entry": [{"changes": [{"field": field, "value": value}]}]});
     events(&whatsapp(), &signed(body.to_string().as_bytes()))
 }
@@ -199,6 +199,27 @@ fn echoes_belong_to_their_recipient() {
     let event = only(change("smb_message_echoes", json!({"message_echoes": [echo]})));
     assert_eq!(addresses(&event), ["phone:15550122"]);
     assert_eq!(compact(&event.kind), json!({"echo": says("From the app")}));
+}
+
+#[test]
+fn a_deletion_in_the_business_app_belongs_to_the_customer_in_either_field() {
+    for (from, to) in [("15550111", "15550122"), ("15550122", "15550111")] {
+        let mut echo = item("revoke", &json!({"original_message_id": "wamid.0"}));
+        (echo["from"], echo["to"]) = (json!(from), json!(to));
+        let event = only(change("smb_message_echoes", json!({"message_echoes": [echo]})));
+        assert_eq!(addresses(&event), ["phone:15550122"]);
+        assert_eq!(event.kind, InboundKind::Delete { target: "wamid.0".into() });
+    }
+}
+
+#[test]
+fn only_the_customers_own_call_permission_reply_is_a_message() {
+    let name = "call_permission_reply";
+    let reply = |source| json!({"type": name, name: {"response": "reject", "response_source": source}});
+    assert_kinds(&[
+        ("interactive", reply("user_action"), json!({"unsupported": {"kind": name}})),
+        ("interactive", reply("automatic"), json!({"ignored": "notice"})),
+    ]);
 }
 
 #[test]
