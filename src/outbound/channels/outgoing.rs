@@ -18,6 +18,8 @@ use crate::types::{Audience, Seq, SessionId, Time};
 
 /// How long the link to a file is valid, in milliseconds.
 const FILE_LINK: u64 = 7 * 24 * 3_600_000;
+/// A message that is sent late gets a later link, in steps of this many milliseconds.
+const LINK_RENEWAL: u64 = 24 * 3_600_000;
 
 impl Channels {
     /// The message to send, or else the outcome of the attempt.
@@ -95,8 +97,9 @@ impl Channels {
         if !self.files.as_ref().ok_or_else(unavailable)?.has(copy).await.map_err(|_| unavailable())? {
             return Ok(None);
         }
-        // The link's length does not depend on the time, so every attempt splits the message alike.
-        let expires = self.runtime.now().plus(FILE_LINK);
+        // Consecutive attempts must make the same link, because each SMPP segment carries a piece of it.
+        let age = self.runtime.now().since(event.at);
+        let expires = event.at.plus(age - age % LINK_RENEWAL + FILE_LINK);
         let path = self.file_host.link(copy, (name, mime, *bytes), expires).ok_or_else(unavailable)?;
         Ok(Some(OutgoingFile {
             id: format!("{session}/{:032x}", id.key),

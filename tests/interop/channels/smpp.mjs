@@ -184,6 +184,18 @@ async function checkGsm(center) {
   assert.equal((await reply(center, chat, "🚚".repeat(40), 2)).data_coding, 8);
 }
 
+/** A link is longer than a segment, and must still work when the phone has joined them. */
+async function checkFileLink(center) {
+  const [{ session }, before] = [await conversation("gsm"), center.submitted.length];
+  const body = Buffer.concat([Buffer.from("89504e470d0a1a0a0000000d49484452", "hex"), randomBytes(3_000)]);
+  const request = { method: "POST", headers: { authorization: `Bearer ${KEY}` }, body };
+  assert.ok((await fetch(`${node.urls.staff}/v1/sessions/${session}/files?name=label.png`, request)).ok);
+  await until("the link", () => center.submitted.length >= before + 2);
+  const text = center.submitted.slice(before).map((pdu) => pdu.short_message.message).join("");
+  const response = await fetch(node.urls.public + new URL(text.split("\n").pop()).pathname);
+  assert.deepEqual(Buffer.from(await response.arrayBuffer()), body);
+}
+
 async function checkLatin1(center) {
   smpp.encodings.default = "LATIN1";
   await center.deliver({ short_message: "é@ñ" });
@@ -223,6 +235,7 @@ const node = await startNode([
 ]);
 await until("the binds", () => plain.binds.length === 2 && secure.binds.length === 1);
 await checkGsm(plain);
+await checkFileLink(plain);
 await checkTrial(plain);
 await checkLatin1(secure);
 const isDown = (own) => own.status === "disconnected";
