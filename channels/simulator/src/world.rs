@@ -22,8 +22,8 @@ pub(crate) struct World {
     /// The consumer's requests as `webhook-id` and body, including duplicates.
     pub consumed: Vec<(String, Value)>,
     pub devices: Vec<DeviceState>,
-    /// The secret of Telegram's last `setWebhook`, and its URL.
-    pub telegram_webhook: Option<(String, String)>,
+    /// The secret of Telegram's last `setWebhook`, and its URL and update types.
+    pub telegram_webhook: Option<(String, Value)>,
     pub sms_center: smpp::Center,
     threads: HashMap<(Kind, u32), Thread>,
     numbers: HashMap<(Kind, String), u32>,

@@ -78,10 +78,6 @@ async fn serve(channels: &Channels, account: Arc<Account>, request: Request) -> 
         return Err(Problem::too_large("body", limit as u64));
     }
     let _slot = Slot::acquire(&account.name)?;
-    let limit = account.provider.body_limit;
-    if matches!(request.decoded_body(limit), Err(BodyError::TooLarge)) {
-        return Err(Problem::too_large("body", limit as u64));
-    }
     let post = Post { channels, account, context, request };
     let reply = post.submit(batch.events).await?.unwrap_or(batch.response);
     Ok((reply.status, without_own(&reply.headers), Body::from(reply.body)).into_response())

@@ -200,12 +200,15 @@ fn call(world: &mut World, method: &str, request: &Request) -> Result<Reply, Fai
             let (secret, url) = (text(params, "/secret_token", 256)?, text(params, "/url", 2_048)?);
             let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);
             require(secret.bytes().all(is_allowed), "secret token contains unallowed characters")?;
-            world.telegram_webhook = Some((secret.to_owned(), url.to_owned()));
+            world.telegram_webhook =
+                Some((secret.to_owned(), json!({"url": url, "allowed_updates": params["allowed_updates"]})));
             json!(true)
         }
         "getWebhookInfo" => {
-            let url = world.telegram_webhook.as_ref().map_or("", |(_, url)| url);
-            json!({"url": url, "has_custom_certificate": false, "pending_update_count": 0})
+            let mut info =
+                world.telegram_webhook.clone().map_or_else(|| json!({"url": ""}), |(_, info)| info);
+            (info["has_custom_certificate"], info["pending_update_count"]) = (json!(false), json!(0));
+            info
         }
         "getFile" => {
             let file = stored(world, params["file_id"].as_str().unwrap_or(request.query("file_id")))?;
