@@ -152,7 +152,10 @@ async fn invalid_requests_and_other_roles_are_rejected() {
         assert_eq!((answer.status, &answer.json()["field"]), (status, &json!(field)), "{}", answer.text);
     }
     let created = post(harness.staff("POST", "/v1/sessions"), sms(&number)).await.good();
-    let path = format!("/v1/sessions/{}/channel", created["session"].as_str().expect("a session"));
+    let session = created["session"].as_str().expect("a session");
+    let invitation = harness.staff("POST", &format!("/v1/sessions/{session}/invitations")).send().await;
+    assert_eq!(outcome(&invitation), (403, "not_allowed".into()));
+    let path = format!("/v1/sessions/{session}/channel");
     for (name, reads, starts) in [("ann", 403, 409), ("sue", 200, 409), ("ada", 200, 403), ("otto", 404, 404)]
     {
         let caller = Agent::sign_in(&harness.node, name).await;

@@ -112,6 +112,10 @@ async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -
             shared.audit(caller.name(), "invite", session.to_string(), false);
             Err(Code::NotInSession.into())
         }
+        Phase::Online if summary.head.channel.is_some() => {
+            let detail = "Nobody can be invited into a conversation on a channel.";
+            Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() })
+        }
         Phase::Online => {
             shared.audit(caller.name(), "invite", session.to_string(), true);
             Ok(invited(&shared, session, Some(None), None))

@@ -124,7 +124,9 @@ impl DecisionBuilder<'_> {
         let program = caller.rank == Rank::Program;
         let is_self = agent.is_some() && agent == caller.agent;
         let allowed = match role {
-            Role::Customer | Role::Bot | Role::System => program,
+            // An edge can forge an invitation, and learns the ids of a channel's sessions from receipts.
+            Role::Customer => program && self.state.channel().is_none(),
+            Role::Bot | Role::System => program,
             // An agent joins through an offer, or returns to a session that they served.
             Role::Agent => {
                 program && agent.is_some()

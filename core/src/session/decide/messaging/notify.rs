@@ -65,9 +65,18 @@ impl Session {
         let wanted = customer.filter(|_| is_wanted).and_then(|it| Some((it.id, self.email_address()?)));
         match (wanted, emails.and_then(|emails| self.target(emails.target))) {
             (Some((_, address)), Some(state)) if state.target.address == address => None,
-            (Some((party, address)), _) => Some(EmailMove::Set(party, address.to_owned())),
-            (None, state) => state.map(|state| EmailMove::Remove(state.id)),
+            // A guest can write the address too, and its resume link would make them the customer.
+            (Some((party, address)), _) if !self.has_had_guest() => {
+                Some(EmailMove::Set(party, address.to_owned()))
+            }
+            (_, state) => state.map(|state| EmailMove::Remove(state.id)),
         }
+    }
+
+    fn has_had_guest(&self) -> bool {
+        let present = self.present.iter().map(|here| here.party.role);
+        let roles = present.chain(self.past.iter().map(|gone| gone.role));
+        roles.filter(|role| *role == Role::Customer).count() > 1
     }
 
     /// The first usable address, preferring userdata because it is newer than the contact attributes.

@@ -24,7 +24,7 @@ pub(crate) enum Sender {
     Agent,
     /// A flow or a bot.
     Automatic,
-    /// An API key or an invited guest.
+    /// An API key.
     Other,
 }
 

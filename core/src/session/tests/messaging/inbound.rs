@@ -8,7 +8,7 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, BotAct};
 use crate::session::{Effect, OutboundId, Phase};
-use crate::types::{PartyId, Seq, Time};
+use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 const BOT: &str = r#"
 [bot.faq]
@@ -71,6 +71,14 @@ fn only_a_node_submits_channel_events() {
     play.ask(Actor::Party(PartyId(1)), message("Forged"));
     play.ask(Actor::Integration("crm".into()), message("Forged"));
     assert_eq!((play.session.seq(), play.said.matches("may not").count()), (before, 2));
+}
+
+#[test]
+fn an_invitation_does_not_open_a_conversation_on_a_channel() {
+    let mut play = with_bot();
+    let (before, role, audience) = (play.session.seq(), Role::Customer, Audience::All);
+    play.ask(Actor::System, Act::Join { role, nick: "Guest".into(), agent: None, audience, holder: None });
+    assert_eq!((play.session.seq(), play.said.matches("may not").count()), (before, 1));
 }
 
 #[test]

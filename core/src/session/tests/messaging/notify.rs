@@ -181,6 +181,18 @@ fn only_a_customer_adds_and_removes_their_own_devices() {
 }
 
 #[test]
+fn a_guest_cannot_have_the_customers_resume_link_sent_to_another_address() {
+    let mut play = with_email();
+    play.script("+1s crm invites\n+1s clock");
+    assert_eq!(addresses(&play), ["cleo@example.com"]);
+    assert_ne!(play.by("customer"), Actor::Party(PartyId(1)));
+    play.script("+1s customer sets customer.email guest@example.com\n+1s clock");
+    assert_eq!(addresses(&play), [""; 0]);
+    play.script("+1s eve removes customer\n+1s clock");
+    assert_eq!((play.session.phase(), addresses(&play).len()), (Phase::Online, 0));
+}
+
+#[test]
 fn the_last_answer_is_sent_after_the_close_unless_the_customer_was_removed() {
     let mut play = with_device();
     go_away(&mut play);

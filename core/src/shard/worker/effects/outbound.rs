@@ -1,7 +1,7 @@
 //! Sends a session's outbound request once the event that caused it is published; the next owner sends it
 //! again under the same id. The response is an ordinary input. Retries belong to the port.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::limits;
@@ -219,18 +219,33 @@ impl TranscriptBuilder {
     }
 }
 
-/// Applies an edit, an unsend or a retraction to the entry that it names. An unsend names a file by its
-/// pending attachment, which `notices` maps to the file's notice.
-fn amend(entries: &mut Vec<TranscriptEntry>, notices: &mut BTreeMap<Seq, Seq>, event: &Event) {
-    if let Some(attachment) = event.what.meta().and_then(|meta| meta.attachment) {
-        notices.insert(attachment, event.seq);
-    } else if let EventKind::MessageDeleted(deleted) = &event.what {
-        let seq = notices.get(&deleted.seq).unwrap_or(&deleted.seq);
-        entries.retain(|entry| entry.seq != *seq);
-    } else if let EventKind::MessageEdited(edit) = &event.what
-        && let Some(entry) = entries.iter_mut().rfind(|entry| entry.seq == edit.seq && entry.is_message())
-    {
-        entry.text.clone_from(&edit.text);
+/// A transcript's entries, with edits, unsends and retractions applied.
+#[derive(Default)]
+struct Transcript {
+    entries: Vec<TranscriptEntry>,
+    /// An unsend names a file by its pending attachment, which this maps to the file's notice.
+    notices: BTreeMap<Seq, Seq>,
+    /// The notice of a file may follow its unsend.
+    deleted: BTreeSet<Seq>,
+}
+
+impl Transcript {
+    fn add(&mut self, event: &Event, entry: Option<TranscriptEntry>) {
+        if let Some(attachment) = event.what.meta().and_then(|meta| meta.attachment) {
+            if self.deleted.contains(&attachment) {
+                return;
+            }
+            self.notices.insert(attachment, event.seq);
+        } else if let EventKind::MessageDeleted(deleted) = &event.what {
+            self.deleted.insert(deleted.seq);
+            let seq = self.notices.get(&deleted.seq).unwrap_or(&deleted.seq);
+            self.entries.retain(|entry| entry.seq != *seq);
+        } else if let EventKind::MessageEdited(edit) = &event.what
+            && let Some(edited) = self.entries.iter_mut().rfind(|it| it.seq == edit.seq && it.is_message())
+        {
+            edited.text.clone_from(&edit.text);
+        }
+        self.entries.extend(entry);
     }
 }
 
@@ -249,17 +264,44 @@ async fn read_transcript(
         }
         OutboundRequest::Email(email) => (&mut email.transcript, Seq(0), EMAIL_EVENTS, usize::MAX),
     };
-    let (mut entries, mut notices, mut events) = (Vec::new(), BTreeMap::new(), 0);
+    let (mut amended, mut events) = (Transcript::default(), 0);
     while at < to && events < max_events {
         let page = reading::events(rows, id, chain, (at, to), limits::PAGE_EVENTS).await?;
         let Some(last) = page.last() else { break };
         (at, events) = (last.seq, events + page.len());
         for event in &page {
-            amend(&mut entries, &mut notices, event);
-            entries.extend(builder.entry(event));
+            amended.add(event, builder.entry(event));
         }
     }
+    let mut entries = amended.entries;
     entries.drain(..entries.len().saturating_sub(max_entries));
     *transcript = entries;
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::event::{MessageDeleted, MessageMeta};
+
+    fn notice(attachment: u64) -> EventKind {
+        let meta =
+            Some(Box::new(MessageMeta { attachment: Some(Seq(attachment)), ..MessageMeta::default() }));
+        let (file, name, mime) = ("file".to_owned(), format!("{attachment}.pdf"), "text/plain".to_owned());
+        EventKind::Notice(Notice::File { file, name, bytes: 1, mime, meta })
+    }
+
+    #[test]
+    fn an_unsent_file_is_omitted_also_if_its_download_ends_later() {
+        let unsend = |seq| EventKind::MessageDeleted(MessageDeleted { seq: Seq(seq), retracted: false });
+        let mut builder = TranscriptBuilder { authors: BTreeMap::new(), reader: None };
+        let mut transcript = Transcript::default();
+        for (seq, what) in (4..).map(Seq).zip([notice(1), unsend(1), unsend(2), notice(2), notice(3)]) {
+            let (by, audience) = (Actor::Party(PartyId(1)), Audience::All);
+            let event = Event { seq, at: Time(0), by, audience, id: None, masked: 0, what };
+            transcript.add(&event, builder.entry(&event));
+        }
+        let names: Vec<&str> = transcript.entries.iter().map(|entry| entry.text.as_str()).collect();
+        assert_eq!(names, ["3.pdf"]);
+    }
 }
