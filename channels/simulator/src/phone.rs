@@ -97,11 +97,12 @@ impl Phone {
     pub(crate) async fn deliver(&self, webhooks: &[Webhook]) -> anyhow::Result<()> {
         for webhook in webhooks {
             let result = self.simulator.deliver(webhook).await;
+            let status = if result.is_ok() { Status::Delivered } else { Status::Failed };
             self.with_thread(|thread| {
                 if let Some(message) =
                     thread.message_mut(&webhook.id).filter(|own| own.status == Status::Sent)
                 {
-                    message.status = if result.is_ok() { Status::Delivered } else { Status::Failed };
+                    message.status = status;
                 }
             });
             match result {

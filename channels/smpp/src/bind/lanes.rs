@@ -16,9 +16,12 @@ const DELIVERIES_MAX: usize = 1_000;
 /// The two addresses, and whether it holds messages. A receipt can wait for a send, and must not delay them.
 type Lane = (String, String, bool);
 
+/// A delivery that the listener has handled.
+type Handled = (Lane, Frame, Result<(), Unavailable>);
+
 pub(super) struct Lanes<'a, L> {
     listener: &'a L,
-    running: FuturesUnordered<BoxFuture<'a, (Lane, Frame, Result<(), Unavailable>)>>,
+    running: FuturesUnordered<BoxFuture<'a, Handled>>,
     /// Has an entry for each lane with a running delivery.
     waiting: HashMap<Lane, VecDeque<(Frame, Incoming)>>,
     count: usize,

@@ -7,26 +7,24 @@ use crate::session::state::messaging::attachments::PendingAttachment;
 impl Session {
     pub(super) fn apply_attachments(&mut self, event: &Event) {
         let state = &mut self.messaging.attachments;
-        let settled = match &event.what {
-            EventKind::AttachmentPending(attachment) => {
-                state.pending.push(PendingAttachment {
-                    seq: event.seq,
-                    media: attachment.media.clone(),
-                    by: event.by.clone(),
-                    sent_at: attachment.meta.sent_at,
-                    reply_to: attachment.meta.reply_to,
-                    external: attachment.meta.external,
-                });
-                return;
-            }
-            EventKind::AttachmentFailed(failed) => {
-                let mut pending = state.pending.iter();
-                state.has_failed |=
-                    pending.any(|pending| pending.seq == failed.attachment && !pending.external);
-                Some(failed.attachment)
-            }
-            EventKind::Notice(Notice::File { meta: Some(meta), .. }) => meta.attachment,
-            _ => return,
+        if let EventKind::AttachmentPending(attachment) = &event.what {
+            return state.pending.push(PendingAttachment {
+                seq: event.seq,
+                media: attachment.media.clone(),
+                by: event.by.clone(),
+                sent_at: attachment.meta.sent_at,
+                reply_to: attachment.meta.reply_to,
+                external: attachment.meta.external,
+            });
+        }
+        let settled = if let EventKind::AttachmentFailed(failed) = &event.what {
+            let mut pending = state.pending.iter();
+            state.has_failed |= pending.any(|pending| pending.seq == failed.attachment && !pending.external);
+            Some(failed.attachment)
+        } else if let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &event.what {
+            meta.attachment
+        } else {
+            return;
         };
         state.pending.retain(|pending| Some(pending.seq) != settled);
         state.has_failed &= !state.pending.is_empty();

@@ -42,7 +42,13 @@ impl Backoff {
                 millis(*wait).max((age / 4).min(BUSY_WAIT_MAX))
             }
             Outcome::Deferred { cause: Deferral::CircuitOpen, wait } => millis(*wait).max(by_age),
-            _ => by_age,
+            Outcome::Retry { after: None, .. }
+            | Outcome::Sent(_)
+            | Outcome::NoMoreParts
+            | Outcome::Unknown
+            | Outcome::Failed(_)
+            | Outcome::Skipped(_)
+            | Outcome::Gone => by_age,
         };
         now.plus(spread(wait)).min(self.since.plus(self.retry_for)).max(now.plus(1))
     }

@@ -80,10 +80,11 @@ fn last_inbound(session: &Session) -> LastInbound {
 async fn provider_id(source: &EventSource, message: Seq) -> Result<Option<String>, ReadError> {
     let before = Seq(message.0.saturating_sub(1));
     let events = source.range((before, Seq(before.0.saturating_add(limits::PAGE_EVENTS as u64)))).await?;
-    Ok(events.iter().find_map(|event| match &event.what {
-        EventKind::DeliveryRecorded(record) if record.seq == message => record.provider_id.clone(),
-        other if event.seq == message => other.meta()?.provider_id.clone(),
-        _ => None,
+    Ok(events.iter().find_map(|event| {
+        if let EventKind::DeliveryRecorded(record) = &event.what {
+            return record.provider_id.clone().filter(|_| record.seq == message);
+        }
+        event.what.meta().filter(|_| event.seq == message)?.provider_id.clone()
     }))
 }
 

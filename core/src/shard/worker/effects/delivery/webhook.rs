@@ -154,7 +154,11 @@ impl Worker {
                 meter::count(TargetKind::Webhook, name, "retrying");
                 cause.code.clone()
             }
-            _ => None,
+            Outcome::Sent(_)
+            | Outcome::NoMoreParts
+            | Outcome::Deferred { .. }
+            | Outcome::Unknown
+            | Outcome::Skipped(_) => None,
         };
         let is_expired = |(_, written): &&(Seq, Time)| backoff(at.worker_time(*written)).is_expired(at.now);
         if let Some((last, _)) = undelivered.iter().rfind(is_expired) {
