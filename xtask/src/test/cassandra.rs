@@ -26,6 +26,8 @@ struct On {
     /// Parts of names of tests; all when empty.
     tests: Vec<&'static str>,
     limit: Duration,
+    /// Runs only with `--long` or a filter, because its server takes longer to start than its tests to run.
+    is_optional: bool,
 }
 
 /// What another version of Cassandra may answer differently.
@@ -55,24 +57,28 @@ fn clusters(long: bool) -> [On; 4] {
             name: "on one Cassandra 5.0",
             settings: one(Version::V5_0),
             tests: Vec::new(),
+            is_optional: false,
             limit: minutes(20),
         },
         On {
             name: "on one Cassandra 4.1",
             settings: one(Version::V4_1),
             tests: OLDER.into(),
+            is_optional: true,
             limit: minutes(20),
         },
         On {
             name: "on one with TLS, passwords",
             settings: Settings { auth: true, tls: true, ..one(Version::V5_0) },
             tests: vec!["secured::"],
+            is_optional: true,
             limit: minutes(5),
         },
         On {
             name: "on three Cassandra 5.0",
             settings: Settings::of(3, Version::V5_0),
             tests: if long { [&SEVERAL[..], &SEVERAL_AGAIN].concat() } else { SEVERAL.into() },
+            is_optional: false,
             limit: minutes(40),
         },
     ]
@@ -89,6 +95,10 @@ pub fn run(filter: &[&str], long: bool, mut spent: impl FnMut(&'static str, Dura
     }
     let binary = binary()?;
     for on in clusters(long) {
+        if on.is_optional && !long && filter.is_empty() {
+            eprintln!("--- {}: skipped; enable with --long", on.name);
+            continue;
+        }
         let filter = both(&on.tests, filter);
         if binary.list(&filter)? == 0 {
             continue;

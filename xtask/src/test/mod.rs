@@ -36,8 +36,8 @@ pub struct Args {
     /// Run only the tests on Cassandra
     #[arg(long, conflicts_with = "skip_cassandra")]
     only_cassandra: bool,
-    /// Also run the long Cassandra tests (100,000 sessions, 100,000 events, a gigabyte), and repeat the
-    /// single-server tests on three servers
+    /// Also run the long Cassandra tests (100,000 sessions, 100,000 events, a gigabyte), test Cassandra 4.1 and
+    /// TLS, and repeat the single-server tests on three servers
     #[arg(long, conflicts_with = "skip_cassandra")]
     long: bool,
     /// Run only tests whose name contains this; skips the browser tests
