@@ -45,7 +45,8 @@ impl ChannelAdapter for X {
     fn provider(&self) -> Provider {
         Provider {
             media_hosts: &["ton.twitter.com", "ton.x.com", "*.twimg.com"],
-            receipts: true,
+            // X reports only reads, and not for every account.
+            receipts: false,
             ..Provider::default()
         }
     }

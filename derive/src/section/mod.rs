@@ -91,7 +91,18 @@ fn of_struct(data: &DataStruct) -> Result<Code> {
     Ok(Code { default: quote!(Self { #defaults }), ..all })
 }
 
-/// The first variant is the default.
+/// An expression that reads the tag. Without a valid required one, the other keys cannot be judged.
+fn read_tag(tag: &TokenStream, default: Option<&String>, required: bool) -> TokenStream {
+    let if_invalid = required.then(|| {
+        quote!(if !is_valid {
+            return table.allow_any_key();
+        })
+    });
+    let result = if required { quote!(is_valid) } else { quote!(_) };
+    quote!({ let mut name = #default; let #result = #tag.read(table, &mut name); #if_invalid name })
+}
+
+/// The first variant is the default, unless the tag is required.
 fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Code> {
     let names: Vec<String> = data.variants.iter().map(|variant| member::key_name(&variant.ident)).collect();
     let (first, doc) = (names.first(), summary(&input.ident, &input.attrs)?);
@@ -116,7 +127,7 @@ fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Co
     }
     let (select, describe_tag) = match (&tag, &options.select) {
         (Some(tag), None) => (
-            quote!({ let mut name = #first; #tag.read(table, &mut name); name }),
+            read_tag(tag, first, options.required),
             quote!(#tag.describe(info); info.tag = info.keys.last().map(|key| key.name);),
         ),
         (None, Some(select)) => (quote!(#select(table)), quote!()),

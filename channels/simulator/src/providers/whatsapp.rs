@@ -81,9 +81,9 @@ impl Provider for WhatsApp {
                 "id": "1", "name": "follow_up", "language": "en", "status": "APPROVED", "category": "UTILITY",
                 "components": [{"type": "BODY", "text": "Hello {{1}}, we have news about your request."}],
             }]})),
-            ("GET", [ACCOUNT, "subscribed_apps"]) => {
-                ok(json!({"data": [{"whatsapp_business_api_data": {"id": meta::APP_ID.to_string()}}]}))
-            }
+            ("GET", [ACCOUNT, "subscribed_apps"]) => ok(
+                json!({"data": [{"whatsapp_business_api_data": {"id": meta::APP_ID.to_string(), "name": "Simulator"}}]}),
+            ),
             ("POST", [ACCOUNT, "subscribed_apps"]) => ok(json!({"success": true})),
             ("GET", ["attachments", id]) => stored(world, id).map(Reply::Download),
             ("GET", [id] | [id, ""]) => {

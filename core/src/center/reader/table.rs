@@ -19,6 +19,7 @@ pub struct Table<'a> {
     /// The path without names, such as `service.timers`.
     scope: String,
     pub(super) allowed: Vec<&'static str>,
+    allows_any_key: bool,
 }
 
 impl Table<'_> {
@@ -30,10 +31,22 @@ impl Table<'_> {
     ) -> Option<T> {
         let entries = input.value.as_table().or_else(|| input.expected(expected))?;
         let scope = join(input.scope, input.key);
-        let mut table = Table { input: input.reborrow(), variant: "", entries, scope, allowed: Vec::new() };
+        let mut table = Table {
+            input: input.reborrow(),
+            variant: "",
+            entries,
+            scope,
+            allowed: Vec::new(),
+            allows_any_key: false,
+        };
         let value = read(&mut table);
         table.report_unknown_keys();
         Some(value)
+    }
+
+    /// Reports no unknown keys, because an error has left it unclear which are allowed.
+    pub const fn allow_any_key(&mut self) {
+        self.allows_any_key = true;
     }
 
     /// Whether a key is present. Asking does not allow it.
@@ -67,6 +80,9 @@ impl Table<'_> {
     }
 
     fn report_unknown_keys(mut self) {
+        if self.allows_any_key {
+            return;
+        }
         self.allowed.sort_unstable();
         for (key, value) in
             self.entries.iter().filter(|(key, _)| !self.allowed.contains(&key.get_ref().as_ref()))

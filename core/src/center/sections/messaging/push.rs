@@ -135,8 +135,9 @@ fn private_key() -> impl Format<Value = Secret> {
 }
 
 fn check_service_account(json: &str) -> Result<(), &'static str> {
-    let valid =
-        ["\"project_id\"", "\"client_email\"", "\"private_key\""].iter().all(|key| json.contains(key));
+    let valid = ["project_id", "client_email", "private_key_id", "private_key", "token_uri"]
+        .iter()
+        .all(|key| json.contains(&format!("\"{key}\"")));
     if valid { Ok(()) } else { Err("must be the whole JSON key file of a service account") }
 }
 
