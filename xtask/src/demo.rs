@@ -113,8 +113,10 @@ fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow
     center.push_str(&simulator.text("config?service=inbox", None)?);
     let file = std::path::absolute(step::target().join("demo-channels.toml"))?;
     std::fs::write(&file, center + TEMPLATE).with_context(|| format!("cannot write {}", file.display()))?;
-    simulator.connect([listener(args, "--public", 7080)])?;
+    let public = listener(args, "--public", 7080);
+    simulator.connect([public])?;
     println!("\n  Write as a customer    http://{}/", simulator.address);
+    println!("  Use the web chat       http://{public}/?service=messages");
     println!(
         "  Answer as an agent     http://{}/   ann, password holdfast-demo\n",
         listener(args, "--staff", 7081)

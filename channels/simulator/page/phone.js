@@ -86,7 +86,6 @@ function render(message, all) {
   const quoted = all.find((own) => own.id === message.quoted);
   const notes = [
     message.reaction,
-    message.template && `Template ${message.template}`,
     message.edits > 0 && "Edited",
     new Date(message.time).toLocaleTimeString([], { timeStyle: "short" }),
     !message.from_business && STATUS[message.status],
@@ -95,12 +94,13 @@ function render(message, all) {
     ? [element("em", {}, "You unsent this message.")]
     : [
         quoted && element("blockquote", {}, quoted.text || "File"),
+        message.template && element("strong", {}, `Template ${message.template}`),
         message.file && attachment(message.file),
         element("p", {}, ...withLinks(message.text)),
       ];
   const choice = ({ title }) =>
     element("button", { className: "choice", onclick: () => act({ type: "tap", title }) }, title);
-  const onlyChoices = !message.text && !message.file && message.choices.length > 0;
+  const onlyChoices = !message.text && !message.file && !message.template && message.choices.length > 0;
   const footer = element("small", {}, notes.filter(Boolean).join(" · "));
   return element(
     "div",

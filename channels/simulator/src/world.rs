@@ -6,7 +6,7 @@ use bytes::Bytes;
 use serde_json::Value;
 
 use crate::faults::Faults;
-use crate::providers::smpp;
+use crate::providers::{customer_at, smpp};
 use crate::push::DeviceState;
 use crate::{File, Kind, Message, Target};
 
@@ -133,8 +133,9 @@ impl World {
     }
 
     pub(crate) fn thread_at(&mut self, kind: Kind, address: &str) -> Option<&mut Thread> {
-        let number = *self.numbers.get(&(kind, address.to_owned()))?;
-        self.threads.get_mut(&(kind, number))
+        let known = self.numbers.get(&(kind, address.to_owned())).copied();
+        let number = known.or_else(|| customer_at(kind, address))?;
+        Some(self.thread(kind, number))
     }
 
     pub(crate) fn store_file(&mut self, name: &str, mime: &str, data: Bytes) -> File {

@@ -38,8 +38,6 @@ function phone(channel, number) {
   const find = async (text) => (await control(route)).messages.find((message) => message.text.includes(text));
   return {
     act,
-    /** The simulator knows a number only once its phone has been used. */
-    register: () => control(route),
     say: (text, age) => act({ type: "text", text }, age),
     gets: (text) => until(`the phone gets "${text}"`, TIMEOUT_MS, () => find(text)),
   };
@@ -213,9 +211,8 @@ const TESTS = {
 
   async "a new message from the contact panel, and a block"({ ann }) {
     const customer = phone("whatsapp", 5);
-    await customer.register();
     await ann.button("New message", ann.side()).click();
-    await ann.dialog().getByLabel("Channel").selectOption({ label: "SMS" });
+    assert.equal(await ann.dialog().getByLabel("Channel").inputValue(), "twilio");
     await ann.dialog().getByLabel("Message", { exact: true }).fill("One more thing");
     await ann.button("Send", ann.dialog()).click();
     await ann.dialog().getByRole("alert").getByText("already has an open conversation").waitFor();
@@ -227,6 +224,7 @@ const TESTS = {
     await customer.gets("Omar\nyour parcel");
     await shows(ann, "about your parcel", "Delivered");
     await ann.side().getByText("Contact details are hidden").waitFor();
+    await ann.side().getByText("12025550105").first().waitFor();
     await ann.page.locator(".line", { hasText: "SMS" }).click();
     await ann.side().locator(".contact-history .channel-badge", { hasText: "WhatsApp" }).waitFor();
 

@@ -1,7 +1,4 @@
-/**
- * What the customer's page knows and does. Its rule: nothing that was typed disappears before the server has stored it or its writer has
- * thrown it away.
- */
+/** The state and actions of the customer's page. Typed text stays until it is stored or discarded. */
 
 import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import type { Event, ServiceShown } from "../api/index.ts";
@@ -230,6 +227,7 @@ export class Chat {
       },
       onEnd: (why) => {
         this.asks.value = false;
+        if (why === "over") model.thread.end();
         this.over(why);
       },
     });

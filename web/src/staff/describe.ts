@@ -45,5 +45,7 @@ export function authorOf({ by, by_staff, by_integration }: Event, model: Convers
   const party = model.parties.value.get(by ?? 0);
   const role = party?.role ?? (by_staff ? "agent" : by_integration ? "integration" : "flow");
   const name = party?.nick || (by_staff ? agentName(by_staff) : by_integration);
-  return [role !== "flow" && name && isolate(name), tStaff(`role.${role}`)].filter(Boolean).join(" · ");
+  // "Customer" is the server's name for a customer who gave none.
+  const isNamed = role !== "flow" && !(role === "customer" && name === "Customer");
+  return [isNamed && name && isolate(name), tStaff(`role.${role}`)].filter(Boolean).join(" · ");
 }

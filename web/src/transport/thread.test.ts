@@ -72,6 +72,14 @@ describe("the outbox", () => {
     expect(newThread().outbox).toEqual([]);
   });
 
+  test("rejects the waiting messages when the session is over, but not an acknowledged one", () => {
+    const thread = newThread();
+    thread.acknowledge({ id: thread.post({ op: "send", text: "a" }), seq: 1 });
+    thread.post({ op: "send", text: "b" });
+    thread.end();
+    expect(thread.outbox.map(({ state, refusal }) => refusal?.code ?? state)).toEqual(["sent", "session_closed"]);
+  });
+
   test("removes a write when its event arrives", () => {
     const thread = newThread();
     thread.connected();

@@ -179,6 +179,12 @@ export class Thread {
     this.changed();
   }
 
+  /** The session is over and no connection will follow, so waiting messages can no longer be sent. */
+  end(): void {
+    for (const { frame, state } of this.outbox)
+      if (frame.op === "send" && state === "sending") this.reject({ id: frame.id, status: 410, code: "session_closed" });
+  }
+
   /**
    * The server was restored to a state before events that this page has seen. Rereads all events, and resends
    * every write that has no event yet under its old id, so that none is duplicated.

@@ -22,6 +22,10 @@ use crate::{Choice, File, Kind, Message, Status, Webhook};
 
 /// How long a typing indicator shows, in milliseconds.
 const TYPING: i64 = 10_000;
+/// The phone number of customer 0.
+const PHONE_BASE: u64 = 12_025_550_100;
+/// Customers below this number can be reached before their phone is first used.
+const UNUSED_PHONES: u32 = 10_000;
 
 /// A provider's wire format and rules. Faults, redelivery and the phones are shared.
 pub(crate) trait Provider: Sync {
@@ -181,7 +185,22 @@ fn show_typing(thread: &mut Thread, on: bool) {
 
 /// A North American number, without the plus sign.
 fn phone_number(number: u32) -> String {
-    (12_025_550_100 + u64::from(number)).to_string()
+    (PHONE_BASE + u64::from(number)).to_string()
+}
+
+/// The customer who has this address, on the channels where a business may write first.
+pub(crate) fn customer_at(kind: Kind, address: &str) -> Option<u32> {
+    let number = match kind {
+        Kind::WhatsApp | Kind::Twilio | Kind::Smpp => {
+            address.trim_start_matches('+').parse::<u64>().ok()?.checked_sub(PHONE_BASE)?
+        }
+        Kind::Open => address.strip_prefix("visitor-")?.parse::<u64>().ok()?,
+        Kind::Messenger | Kind::Instagram | Kind::Telegram | Kind::Apple | Kind::WeChat | Kind::X => {
+            return None;
+        }
+    };
+    let number = u32::try_from(number).ok().filter(|number| *number < UNUSED_PHONES)?;
+    kind.provider().addresses(number).iter().any(|own| own == address).then_some(number)
 }
 
 /// `image`, `audio`, `video`, or else `other`.

@@ -96,6 +96,20 @@ async fn whatsapp_reports_a_closed_window_in_a_receipt() {
 }
 
 #[tokio::test]
+async fn a_template_reaches_a_phone_that_was_never_used() {
+    let fixture = Fixture::start(0).await;
+    let template = json!({"name": "news", "language": {"code": "en"}, "components": []});
+    let send = async |to: &str| {
+        let body =
+            json!({"messaging_product": "whatsapp", "to": to, "type": "template", "template": template});
+        fixture.post(WHATSAPP, body).await.unwrap().0
+    };
+    assert_eq!(send("12025550107").await, 200);
+    assert_eq!(fixture.simulator.phone(Kind::WhatsApp, 7).received()[0].template.as_deref(), Some("news"));
+    assert_ne!(send("4930123456").await, 200);
+}
+
+#[tokio::test]
 async fn scripted_faults_apply_once_each() {
     let mut fixture = Fixture::start(0).await;
     let phone = fixture.simulator.phone(Kind::WhatsApp, 1);

@@ -44,7 +44,7 @@ function C(t) {
 }
 function w() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), D(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, ce(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
@@ -53,12 +53,12 @@ function w() {
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = D(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && O(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = ne(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
 function T(e, t, n, r, i) {
 	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = E(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
 	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,21 +66,21 @@ function T(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), le(s, s));
 	return r;
 }
-function ne(e, t, n, r) {
+function E(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = ne(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
 		return t;
 	}
 	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function E(e, t, n, r) {
+function D(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function E(e, t, n, r) {
 	}
 	return -1;
 }
-function re(e, t, n) {
+function ne(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function ie(e, t, n, r, i) {
+function re(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ne(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || ne(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ae(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function ie(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function ae(t) {
+function ie(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function ae(t) {
 		}
 	};
 }
-function D(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, b, C, w, T, ne, E, re, ie, ae, D, ce, O, k, A = n.type;
+function O(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, C, w, T, E, D, ne, re, ie, O, se, k, A, j = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = oe(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof A == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof j == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = A.prototype) && f.render, ne = (f = A.contextType) && i[f.__c], E = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new S(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, A.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== y && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
+			if (w = n.props, T = (f = j.prototype) && f.render, E = (f = j.contextType) && i[f.__c], D = f ? E ? E.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new j(w, D) : (n.__c = g = new S(w, D), g.constructor = j, g.render = ue), E && E.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== y && T && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, D)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
+				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, D), T && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(y, b, C);
 				});
-			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
+			} else T && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = D, g.props = w, g.__P = t, g.__g &= -5, ne = e.__r, re = T ? 1 : 25;
 			do
-				g.__g &= -9, re && re(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --ie);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ae = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && ue(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --re);
+			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && le(e, e);
+			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ie, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
-						for (; O < o.length; O++) if (k = o[O]) {
-							if (o[O] = null, D) {
-								if (k == ce) break;
+						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
+						for (; k < o.length; k++) if (A = o[k]) {
+							if (o[k] = null, O) {
+								if (A == se) break;
 							} else {
-								if (k.nodeType != 8) break;
-								k.data.startsWith("$s") && (ce = oe(D = k));
+								if (A.nodeType != 8) break;
+								A.data.startsWith("$s") && (se = ae(O = A));
 							}
 						}
 					}
-					if (!D) {
+					if (!O) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						D = c;
+						O = c;
 					}
-					(f = oe(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = ae(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || se(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || oe(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function oe(e, t) {
+function ae(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function oe(e, t) {
 		t && t.push(e);
 	}
 }
-function se(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
+function oe(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(oe));
 }
-function ce(t, n, r) {
-	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
+function se(t, n, r) {
+	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,7 +198,7 @@ function ce(t, n, r) {
 		}
 	});
 }
-function le(t, n, r, i, a, o, s, c, l, u) {
+function ce(t, n, r, i, a, o, s, c, l, u) {
 	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
 	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
@@ -212,22 +212,22 @@ function le(t, n, r, i, a, o, s, c, l, u) {
 	}
 	if (T) {
 		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
-		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ie(t, d, null, y, a);
-		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || ie(t, d, y, C[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ie(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, C[d], a));
+		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || re(t, d, null, y, a);
+		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || re(t, d, y, C[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || re(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, C[d], a));
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function O(t, n, r, i) {
+function k(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function ue(t, n, r) {
+function le(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,10 +235,10 @@ function ue(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = ae(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function de(e, t, n) {
+function ue(e, t, n) {
 	return this.constructor(e, n);
 }
 e = { __e: function(e, t, n, r) {
@@ -262,91 +262,91 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var k, A, fe, pe = Object.is, me = 0, he = [], ge = [], j = e, _e = j.__r, et = j.diffed, tt = j.__c, nt = j.unmount;
-function rt(e) {
-	var t = k++;
-	j.__h && j.__h(A, t, me || e), me = 0;
-	var n = A.__H || (A.__H = {
+var A, j, de, fe = Object.is, pe = 0, me = [], he = [], M = e, ge = M.__r, _e = M.diffed, et = M.__c, tt = M.unmount;
+function nt(e) {
+	var t = A++;
+	M.__h && M.__h(j, t, pe || e), pe = 0;
+	var n = j.__H || (j.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function M(e, t) {
-	var n = rt(3);
-	!j.__s && mt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
+function N(e, t) {
+	var n = nt(3);
+	!M.__s && ft(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
 }
-function it(e, t) {
-	var n = rt(4);
-	!j.__s && mt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
+function rt(e, t) {
+	var n = nt(4);
+	!M.__s && ft(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
 }
-function N(e) {
-	return me = 5, at(function() {
+function P(e) {
+	return pe = 5, F(function() {
 		return { current: e };
 	}, []);
 }
-function at(e, t) {
-	var n = rt(7);
-	return mt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function F(e, t) {
+	var n = nt(7);
+	return ft(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function ot() {
-	for (var e = rt(11), t = A.__v; !e.__;) {
+function it() {
+	for (var e = nt(11), t = j.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function st(e) {
+function at(e) {
 	for (var t, n = [], r = function() {
 		try {
-			ft(t);
+			ut(t);
 		} catch (r) {
-			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = ge.shift();) r();
-	ge = n;
+	}; t = he.shift();) r();
+	he = n;
 }
-function ct() {
+function ot() {
 	var e;
 	do
-		for (st(1); e = he.shift();) {
+		for (at(1); e = me.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(ft), t.__h.some(pt), t.__h = [];
+				t.__h.some(ut), t.__h.some(dt), t.__h = [];
 			} catch (n) {
-				t.__h = [], j.__e(n, e.__v);
+				t.__h = [], M.__e(n, e.__v);
 			}
 		}
-	while (ge.length);
+	while (he.length);
 }
-j.__k = st, j.__r = function(e) {
-	_e && _e(e);
+M.__k = at, M.__r = function(e) {
+	ge && ge(e);
 	var t = e.__c, n = t.__H;
-	n && (A == t ? t.__h = [] : (n.__h.some(ft), n.__h.some(pt)), n.__h = [], n.__.some(function(e) {
+	n && (j == t ? t.__h = [] : (n.__h.some(ut), n.__h.some(dt)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), A = t, k = 0;
-}, j.diffed = function(e) {
-	et && et(e);
+	})), j = t, A = 0;
+}, M.diffed = function(e) {
+	_e && _e(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && dt(he.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && lt(me.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), A = null;
-}, j.__c = function(e, t) {
+	})), j = null;
+}, M.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(ft), e.__h = e.__h.filter(function(e) {
-				return !e.__ || pt(e);
+			e.__h.some(ut), e.__h = e.__h.filter(function(e) {
+				return !e.__ || dt(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), tt && tt(e, t);
-}, j.unmount = function(e) {
-	nt && nt(e);
+	}), et && et(e, t);
+}, M.unmount = function(e) {
+	tt && tt(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -355,52 +355,52 @@ j.__k = st, j.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, dt(ge.push(r));
-			} else ft(r);
+				r.__P = n, lt(he.push(r));
+			} else ut(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && j.__e(t, r.__v));
+	}), r.__H = void 0, t && M.__e(t, r.__v));
 };
-var lt = typeof requestAnimationFrame == "function";
-function ut(e) {
+var st = typeof requestAnimationFrame == "function";
+function ct(e) {
 	var t = function() {
-		clearTimeout(n), lt && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = lt && requestAnimationFrame(t);
+		clearTimeout(n), st && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = st && requestAnimationFrame(t);
 }
-function dt(e) {
-	e != 1 && fe == j.requestAnimationFrame || ((fe = j.requestAnimationFrame) || ut)(ct);
+function lt(e) {
+	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || ct)(ot);
 }
-function ft(e) {
+function ut(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function pt(e) {
+function dt(e) {
 	e.__c = e.__();
 }
-function mt(e, t) {
+function ft(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !pe(t, e[n]);
+		return !fe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var ht = Symbol.for("preact-signals");
-function gt() {
-	if (F > 1) F--;
+var pt = Symbol.for("preact-signals");
+function mt() {
+	if (L > 1) L--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = sn;
-			for (sn = void 0; e !== void 0;) {
+			var e = an;
+			for (an = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); nn !== void 0;) {
-			var n = nn;
-			for (nn = void 0, rn++; n !== void 0;) {
+		})(); en !== void 0;) {
+			var n = en;
+			for (en = void 0, tn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && un(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && cn(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function gt() {
 				n = r;
 			}
 		}
-		if (rn = 0, F--, t) throw e;
+		if (tn = 0, L--, t) throw e;
 	}
 }
+function ht(e) {
+	if (L > 0) return e();
+	rn = ++nn, L++;
+	try {
+		return e();
+	} finally {
+		mt();
+	}
+}
+var gt, I = void 0;
 function _t(e) {
-	if (F > 0) return e();
-	on = ++an, F++;
+	var t = I, n = gt;
+	gt = I = void 0;
 	try {
 		return e();
 	} finally {
-		gt();
+		I = t, gt = n;
 	}
 }
-var en, P = void 0;
-function tn(e) {
-	var t = P, n = en;
-	en = P = void 0;
-	try {
-		return e();
-	} finally {
-		P = t, en = n;
-	}
-}
-var nn = void 0, F = 0, rn = 0, an = 0, on = 0, sn = void 0, cn = 0;
-function ln(e) {
-	if (P !== void 0) {
+var en = void 0, L = 0, tn = 0, nn = 0, rn = 0, an = void 0, on = 0;
+function sn(e) {
+	if (I !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== P) return t = {
+		if (t === void 0 || t.t !== I) return t = {
 			i: 0,
 			S: e,
-			p: P.s,
+			p: I.s,
 			n: void 0,
-			t: P,
+			t: I,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
+		}, I.s !== void 0 && (I.s.n = t), I.s = t, e.n = t, 32 & I.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = I.s, t.n = void 0, I.s.n = t, I.s = t), t;
 	}
 }
-function I(e, t) {
+function R(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-I.prototype.brand = ht, I.prototype.h = function() {
+R.prototype.brand = pt, R.prototype.h = function() {
 	return !0;
-}, I.prototype.S = function(e) {
+}, R.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? tn(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? _t(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, I.prototype.U = function(e) {
+}, R.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && tn(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && _t(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, I.prototype.subscribe = function(e) {
+}, R.prototype.subscribe = function(e) {
 	var t = this;
-	return R(function() {
+	return B(function() {
 		var n = t.value;
-		tn(function() {
+		_t(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, I.prototype.valueOf = function() {
+}, R.prototype.valueOf = function() {
 	return this.value;
-}, I.prototype.toString = function() {
+}, R.prototype.toString = function() {
 	return this.value + "";
-}, I.prototype.toJSON = function() {
+}, R.prototype.toJSON = function() {
 	return this.value;
-}, I.prototype.peek = function() {
+}, R.prototype.peek = function() {
 	var e = this;
-	return tn(function() {
+	return _t(function() {
 		return e.value;
 	});
-}, Object.defineProperty(I.prototype, "value", {
+}, Object.defineProperty(R.prototype, "value", {
 	get: function() {
-		var e = ln(this);
+		var e = sn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (rn > 100) throw Error("Cycle detected");
+			if (tn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				F !== 0 && rn === 0 && e.l !== on && (e.l = on, sn = {
+				L !== 0 && tn === 0 && e.l !== rn && (e.l = rn, an = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: sn
+					o: an
 				});
 			}
-			this.v = e, this.i++, cn++, F++;
+			this.v = e, this.i++, on++, L++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				gt();
+				mt();
 			}
 		}
 	}
 });
-function L(e, t) {
-	return new I(e, t);
+function z(e, t) {
+	return new R(e, t);
 }
-function un(e) {
+function cn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function dn(e) {
+function ln(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,86 +528,86 @@ function dn(e) {
 		}
 	}
 }
-function fn(e) {
+function un(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function pn(e, t) {
-	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = cn - 1, this.f = 4;
+function dn(e, t) {
+	R.call(this, void 0, t), this.x = e, this.s = void 0, this.g = on - 1, this.f = 4;
 }
-pn.prototype = new I(), pn.prototype.h = function() {
+dn.prototype = new R(), dn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === cn)) return !0;
-	if (this.g = cn, this.f |= 1, this.i > 0 && !un(this)) return this.f &= -2, !0;
-	var e = P;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === on)) return !0;
+	if (this.g = on, this.f |= 1, this.i > 0 && !cn(this)) return this.f &= -2, !0;
+	var e = I;
 	try {
-		dn(this), P = this;
+		ln(this), I = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return P = e, fn(this), this.f &= -2, !0;
-}, pn.prototype.S = function(e) {
+	return I = e, un(this), this.f &= -2, !0;
+}, dn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	I.prototype.S.call(this, e);
-}, pn.prototype.U = function(e) {
-	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
+	R.prototype.S.call(this, e);
+}, dn.prototype.U = function(e) {
+	if (this.t !== void 0 && (R.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, pn.prototype.N = function() {
+}, dn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(pn.prototype, "value", { get: function() {
+}, Object.defineProperty(dn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = ln(this);
+	var e = sn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function mn(e, t) {
-	return new pn(e, t);
+function fn(e, t) {
+	return new dn(e, t);
 }
-function hn(e) {
+function pn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		F++;
-		var n = P;
-		P = void 0;
+		L++;
+		var n = I;
+		I = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, gn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
 		} finally {
-			P = n, gt();
+			I = n, mt();
 		}
 	}
 }
-function gn(e) {
+function mn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, hn(e);
+	e.s = void 0, pn(e);
 }
-function _n(e) {
-	if (P !== this) throw Error("Out-of-order effect");
-	fn(this), P = e, this.f &= -2;
+function hn(e) {
+	if (I !== this) throw Error("Out-of-order effect");
+	un(this), I = e, this.f &= -2;
 	try {
-		8 & this.f && gn(this);
+		8 & this.f && mn(this);
 	} finally {
-		gt();
+		mt();
 	}
 }
-function er(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, en && en.push(this);
+function gn(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, gt && gt.push(this);
 }
-er.prototype.c = function() {
+gn.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ er.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, er.prototype.S = function() {
+}, gn.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, hn(this), dn(this), F++;
-	var e = P;
-	return P = this, _n.bind(this, e);
-}, er.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = nn, nn = this);
-}, er.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || gn(this);
-}, er.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, pn(this), ln(this), L++;
+	var e = I;
+	return I = this, hn.bind(this, e);
+}, gn.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = en, en = this);
+}, gn.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
+}, gn.prototype.dispose = function() {
 	this.d();
 };
-function R(e, t) {
-	var n = new er(e, t);
+function B(e, t) {
+	var n = new gn(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function R(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var tr, nr, rr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ir = [];
-R(function() {
-	tr = this.N;
+var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
+B(function() {
+	_n = this.N;
 })();
-function ar(t, n) {
+function rr(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function or(e) {
-	if (nr) {
-		var t = nr;
-		nr = void 0, t();
+function ir(e) {
+	if (er) {
+		var t = er;
+		er = void 0, t();
 	}
-	nr = e && e.S();
+	er = e && e.S();
 }
-function sr(e) {
-	var t = this, r = e.data, i = z(r);
+function ar(e) {
+	var t = this, r = e.data, i = V(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = at(function() {
+	var a = F(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = mn(function() {
+		var a = fn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = mn(function() {
+		}), o = fn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = R(function() {
-			if (this.N = dr, o.value) {
+		}), s = B(function() {
+			if (this.N = lr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function sr(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-sr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
+ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: sr
+		value: ar
 	},
 	props: {
 		configurable: !0,
@@ -700,35 +700,35 @@ sr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), ar("__b", function(e, t) {
-	if (or(), typeof t.type == "string") {
+}), rr("__b", function(e, t) {
+	if (ir(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof R && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), ar("__r", function(e, t) {
+}), rr("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		or();
+		ir();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return R(function() {
+			return B(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				rr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), or(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), ir(n);
 	}
-}), ar("__e", function(e, t, n, r) {
-	or(), e(t, n, r);
-}), ar("diffed", function(e, t) {
-	or();
+}), rr("__e", function(e, t, n, r) {
+	ir(), e(t, n, r);
+}), rr("diffed", function(e, t) {
+	ir();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ sr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = cr(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = or(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function cr(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
+function or(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = z(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: R(function() {
-			this.N = dr;
+		d: B(function() {
+			this.N = lr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-ar("unmount", function(e, t) {
+rr("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ ar("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), ar("__k", function(e) {
-	return tn(e);
-}), ar("__h", function(e, t, n, r) {
+}), rr("__k", function(e) {
+	return _t(e);
+}), rr("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,26 +802,26 @@ ar("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function z(e, t) {
-	return at(function() {
-		return L(e, t);
+function V(e, t) {
+	return F(function() {
+		return z(e, t);
 	}, []);
 }
-var lr = function(e) {
+var sr = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function ur() {
-	_t(function() {
-		for (var e; e = ir.shift();) tr.call(e);
+function cr() {
+	ht(function() {
+		for (var e; e = nr.shift();) _n.call(e);
 	});
 }
-function dr() {
-	ir.push(this) === 1 && (e.requestAnimationFrame || lr)(ur);
+function lr() {
+	nr.push(this) === 1 && (e.requestAnimationFrame || sr)(cr);
 }
 // src/i18n/customer/en.ts
-var fr = {
+var ur = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -918,16 +918,16 @@ var fr = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, B = L("en"), pr = [
+}, H = z("en"), dr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], mr = [], hr = (e) => `⁨${e}⁩`;
-function gr(e, t, { count: n = 0 }) {
+], fr = [], pr = (e) => `⁨${e}⁩`;
+function mr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function _r(e, t) {
+function hr(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -935,14 +935,14 @@ function _r(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var ei = (function() {
+var gr = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ti = function(e, t) {
+})(), _r = function(e, t) {
 	return new URL(e, t).href;
-}, ni = {}, ri = {}, ii = function(e) {
+}, ei = {}, ti = {}, ni = function(e) {
 	return e.pathname.endsWith(".css");
-}, ai = function(e, t, n) {
+}, ri = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -955,7 +955,7 @@ var ei = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, V = function(e, t, n) {
+}, U = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -969,9 +969,9 @@ var ei = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = ti(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ii(i);
-			return ai(ni, i.href, () => {
+			t = _r(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ni(i);
+			return ri(ei, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -983,12 +983,12 @@ var ei = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ri[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ti[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : ei, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ri[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : gr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ti[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ri[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ti[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1003,24 +1003,24 @@ var ei = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, oi = {
-	ar: () => V(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => V(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => V(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => V(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => V(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => V(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => V(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => V(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => V(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => V(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => V(() => import("./customer-zh.js"), [], import.meta.url)
-}, si = ["en", ...Object.keys(oi)], H = function(e, t = {}) {
-	let n = L({
+}, ii = {
+	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => U(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => U(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => U(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => U(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => U(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
+}, ai = ["en", ...Object.keys(ii)], W = function(e, t = {}) {
+	let n = z({
 		code: "en",
 		texts: e
 	});
-	return mr.push(async (r) => {
+	return fr.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1036,25 +1036,25 @@ var ei = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? gr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? mr(o, i, r) : String(o), r, i);
 	};
-}(fr, oi), ci = [
+}(ur, ii), oi = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function li(e) {
-	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
+function si(e) {
+	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: ci[t] ?? "byte",
-		unitDisplay: "short",
+		unit: oi[t] ?? "byte",
+		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(B.value, r).format(n);
+	return new Intl.NumberFormat(H.value, i).format(n);
 }
 // src/i18n/errors.ts
-var ui = {
+var ci = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1079,83 +1079,83 @@ var ui = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, di = ({ code: e, limit: t = 0 }) => H(e && ui[e] || "refused.other", { size: li(t) }), fi = new Map();
-function pi(e, t) {
-	let n = `${B.value} ${e}`, r = fi.get(n);
+}, li = ({ code: e, limit: t = 0 }) => W(e && ci[e] || "refused.other", { size: si(t) }), ui = new Map();
+function di(e, t) {
+	let n = `${H.value} ${e}`, r = ui.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(B.value, t);
-	return fi.set(n, i), i;
+	let i = new Intl.DateTimeFormat(H.value, t);
+	return ui.set(n, i), i;
 }
-var U = (e) => pi("time", {
+var G = (e) => di("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), mi = (e) => pi("full", {
+}).format(new Date(e)), fi = (e) => di("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function hi(e, t) {
+function pi(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function gi(e, t = Date.now()) {
-	let n = hi(e, t);
+function mi(e, t = Date.now()) {
+	let n = pi(e, t);
 	if (n === 0 || n === 1) return function(e) {
-		let t = new Intl.RelativeTimeFormat(B.value, { numeric: "auto" }).format(e, "day");
-		return t.charAt(0).toLocaleUpperCase(B.value) + t.slice(1);
+		let t = new Intl.RelativeTimeFormat(H.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(H.value) + t.slice(1);
 	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return pi(r ? "day" : "year", r ? i : {
+	return di(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/transport/base.ts
-var _i = import.meta.url, ea = new URL("..", _i);
-function W() {
+var hi = import.meta.url, gi = new URL("..", hi);
+function _i() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ta = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), na = (e) => new Promise((t) => setTimeout(t, e)), ra = {
+var ea = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ta = (e) => new Promise((t) => setTimeout(t, e)), na = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (ra.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (na.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + ra.skew;
+		return Date.now() + na.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - ra.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - na.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function ia(e) {
+function ra(e) {
 	"@babel/helpers - typeof";
-	return ia = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return ra = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, ia(e);
+	}, ra(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function aa(e, t) {
-	if (ia(e) != "object" || !e) return e;
+function ia(e, t) {
+	if (ra(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (ia(r) != "object") return r;
+		if (ra(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function G(e, t, n) {
+function K(e, t, n) {
 	return (t = function(e) {
-		var t = aa(e, "string");
-		return ia(t) == "symbol" ? t : t + "";
+		var t = ia(e, "string");
+		return ra(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1164,17 +1164,17 @@ function G(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var oa = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
+var aa = (e) => e === 0 || e === 429 || e >= 500, oa = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), K(this, "status", void 0), K(this, "code", void 0), K(this, "details", void 0), K(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return oa(this.status);
+		return aa(this.status);
 	}
 };
 function sa(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ea);
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, gi);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
 async function ca(e, t = {}) {
@@ -1191,9 +1191,9 @@ async function ca(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new K(0);
+		throw new oa(0);
 	}
-	ra.sync(c.headers.get("Date"));
+	na.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1202,15 +1202,15 @@ async function ca(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new K(c.status, u, c.headers.get("Retry-After"));
+	throw new oa(c.status, u, c.headers.get("Retry-After"));
 }
 var q = ca;
 async function la(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof K) || !e.retryable) throw e;
-		t(e), await na(Math.max(e.retryAfterMs, ta(n)));
+		if (!(e instanceof oa) || !e.retryable) throw e;
+		t(e), await ta(Math.max(e.retryAfterMs, ea(n)));
 	}
 }
 // src/transport/socket.ts
@@ -1225,7 +1225,7 @@ var ua = {
 	longest: 3e3
 }, pa = class {
 	constructor(e) {
-		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", da.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
+		K(this, "lastReceivedAt", 0), K(this, "options", void 0), K(this, "socket", null), K(this, "opened", !1), K(this, "stopped", !1), K(this, "attempt", 0), K(this, "lastActiveAt", Date.now()), K(this, "pingSentAt", 0), K(this, "pongTimeout", da.first), K(this, "pingTimer", void 0), K(this, "connectTimer", void 0), K(this, "retryTimer", null), K(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
@@ -1256,7 +1256,7 @@ var ua = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), ea);
+		let e = new URL(this.options.path(), gi);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1286,7 +1286,7 @@ var ua = {
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ta(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ea(this.attempt) + this.idleDelay()));
 	}
 }, ma = 3e3, ha = (e) => `${e.seq} ${e.at} ${e.type}`, ga = 0;
 function _a() {
@@ -1294,7 +1294,7 @@ function _a() {
 }
 var eo = class {
 	constructor(e) {
-		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
+		K(this, "seq", 0), K(this, "outbox", void 0), K(this, "live", !1), K(this, "options", void 0), K(this, "knownSeq", void 0), K(this, "inFlight", null), K(this, "fingerprints", new Map()), K(this, "unverified", !1), K(this, "verifyFailed", !1), K(this, "verifyTimer", void 0), K(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1316,7 +1316,7 @@ var eo = class {
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? W()
+			id: e.id ?? _i()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
@@ -1349,7 +1349,14 @@ var eo = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		oa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		aa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+	}
+	end() {
+		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
+			id: e.id,
+			status: 410,
+			code: "session_closed"
+		});
 	}
 	rewind() {
 		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1400,7 +1407,7 @@ var no = {
 	close: "POST /v1/sessions/{session}/close"
 }, ro = class {
 	constructor(e) {
-		G(this, "options", void 0), G(this, "socket", void 0), G(this, "polling", !1), G(this, "stopped", !1);
+		K(this, "options", void 0), K(this, "socket", void 0), K(this, "polling", !1), K(this, "stopped", !1);
 		let { thread: t, onState: n, onEnd: r } = e;
 		this.options = e, this.socket = new pa({
 			path: () => `v1/sessions/${e.session}/ws?from=${t.resume()}`,
@@ -1436,7 +1443,7 @@ var no = {
 		e.typing ? this.options.onTyping(e.typing) : to(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return na(3e4).then(() => !0);
+		if (this.polling) return ta(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1446,7 +1453,7 @@ var no = {
 		return this.poll(), !0;
 	}
 	stopIfFatal(e) {
-		return !(e instanceof K) || ![
+		return !(e instanceof oa) || ![
 			401,
 			403,
 			404,
@@ -1476,7 +1483,7 @@ var no = {
 				await this.fetch(20), e = 0;
 			} catch (n) {
 				if (this.stopIfFatal(n)) return;
-				e += 1, t("reconnecting"), await na(ta(e));
+				e += 1, t("reconnecting"), await ta(ea(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1494,7 +1501,7 @@ var no = {
 				id: a
 			});
 		} catch (e) {
-			if (!a || !(e instanceof K)) return;
+			if (!a || !(e instanceof oa)) return;
 			let { status: t, code: n, message: i, retryAfterMs: o } = e;
 			r.reject({
 				...e.details,
@@ -1522,7 +1529,7 @@ function io() {
 }
 var ao = class {
 	constructor(e, t) {
-		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
+		K(this, "prefix", void 0), K(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
@@ -1686,7 +1693,7 @@ function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 	});
 }
 function rc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = ot(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1746,7 +1753,7 @@ function ic({ name: e, highlighted: t, icon: n, class: r }) {
 // src/conversation/composer/typing.ts
 var ac = 1e3, oc = 5e3, sc = class {
 	constructor(e) {
-		G(this, "notify", void 0), G(this, "sentAt", -1e3), G(this, "isOn", !1), G(this, "idleTimer", void 0), G(this, "sendTimer", void 0), this.notify = e;
+		K(this, "notify", void 0), K(this, "sentAt", -1e3), K(this, "isOn", !1), K(this, "idleTimer", void 0), K(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
@@ -1760,13 +1767,13 @@ var ac = 1e3, oc = 5e3, sc = class {
 	}
 }, cc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
 function lc(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = N(null), l = N(r);
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = at(() => new sc((e, t) => l.current?.(e, t)), []), d = t.value;
-	it(() => {
+	let u = F(() => new sc((e, t) => l.current?.(e, t)), []), d = t.value;
+	rt(() => {
 		let { current: e } = c;
 		e && (e.value !== d && (e.value = d), cc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), M(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -1786,8 +1793,8 @@ function lc(e) {
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? H("write.label"),
-				placeholder: e.hint ?? H("write.hint"),
+				"aria-label": e.label ?? W("write.label"),
+				placeholder: e.hint ?? W("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1804,7 +1811,7 @@ function lc(e) {
 			o ?? Y(Z, {
 				type: "submit",
 				primary: !0,
-				iconLabel: H("write.send"),
+				iconLabel: W("write.send"),
 				icon: _s,
 				class: "send"
 			})
@@ -1816,8 +1823,8 @@ var uc = new Map(), dc = new ao("sessionStorage", "holdfast.tab.");
 function fc(e, t) {
 	let n = e.prefix + t, r = uc.get(n);
 	if (r) return r;
-	let i = L(dc.get(n) ?? e.get(t) ?? "");
-	return R(() => {
+	let i = z(dc.get(n) ?? e.get(t) ?? "");
+	return B(() => {
 		dc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
 	}), uc.set(n, i), i;
 }
@@ -1901,14 +1908,14 @@ function ml(e) {
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var hl = L(null), gl = 8, _l;
+var hl = z(null), gl = 8, _l;
 async function eu() {
 	for (let e = 0; e < gl && !hl.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ea).href;
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, gi).href;
 		try {
 			hl.value = await import(t);
 		} catch {
-			await na(ta(e));
+			await ta(ea(e));
 		}
 	}
 	_l = void 0;
@@ -1924,7 +1931,7 @@ function tu({ href: e, dir: t, children: n }) {
 	});
 }
 function nu({ text: e }) {
-	return Y(x, { children: at(() => ml(e), [e]).map((e, t) => typeof e == "string" ? e : Y(tu, {
+	return Y(x, { children: F(() => ml(e), [e]).map((e, t) => typeof e == "string" ? e : Y(tu, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
@@ -1958,7 +1965,7 @@ function iu({ text: e, markdown: t }) {
 	return Y("div", {
 		class: "text",
 		dir: "auto",
-		children: at(() => n?.(e)?.map((e) => ru(e)) ?? Y(nu, { text: e }), [e, n])
+		children: F(() => n?.(e)?.map((e) => ru(e)) ?? Y(nu, { text: e }), [e, n])
 	});
 }
 var au = (e) => typeof e == "string" ? e : e.children.map(au).join("") + ([
@@ -1996,7 +2003,7 @@ function su({ content: e, given: t, pick: n }) {
 		}, e.id)), Y(Z, {
 			type: "submit",
 			primary: !0,
-			children: o || H("write.send")
+			children: o || W("write.send")
 		})]
 	}) : Y("div", {
 		class: "rich",
@@ -2106,13 +2113,13 @@ var gu = {
 }, _u = {
 	email: "email",
 	phone: "tel"
-}, ed = ({ at: e = "", minutes: t }) => t ? `${U(e)} – ${U(Date.parse(e) + t * 6e4)}` : U(e), td = {
+}, ed = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), td = {
 	quick_replies: su,
 	list: su,
 	time: function({ content: e, given: t, pick: n }) {
 		return Y("div", {
 			class: "rich",
-			children: gc(e.items, ({ at: e = "" }) => gi(e)).map(([e, r]) => Y("div", {
+			children: gc(e.items, ({ at: e = "" }) => mi(e)).map(([e, r]) => Y("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2122,7 +2129,7 @@ var gu = {
 				}), r.map((e) => n ? Y("button", {
 					type: "button",
 					class: "reply",
-					title: mi(e.at ?? ""),
+					title: fi(e.at ?? ""),
 					onClick: uu(() => n({ picked: [e.id ?? ""] })),
 					children: ed(e)
 				}, e.id) : Y(lu, {
@@ -2178,7 +2185,7 @@ var gu = {
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(rc, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : H("form.optional")),
+				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
 				type: gu[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
@@ -2187,11 +2194,11 @@ var gu = {
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: H("form.choose")
+				emptyLabel: W("form.choose")
 			}, e)), Y(Z, {
 				type: "submit",
 				primary: !0,
-				children: i || H("write.send")
+				children: i || W("write.send")
 			})]
 		}) : Y("dl", {
 			class: "filled",
@@ -2261,8 +2268,8 @@ var od = {
 }, sd = ({ kind: e }) => od[e] ?? !0;
 // src/conversation/files/Attach.tsx
 function cd({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = N(null), a = !!r?.limits.value?.allowed, o = N(t);
-	return o.current = t, M(() => void r?.loadLimits(), [r]), M(() => {
+	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
+	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
 		let e = i.current?.closest("section");
 		if (r && e && a) return ud(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
@@ -2278,7 +2285,7 @@ function cd({ model: e, audience: t = "all", low: n = !1 }) {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: H("file.send"),
+		iconLabel: W("file.send"),
 		icon: fs,
 		onClick: () => i.current?.click()
 	})] });
@@ -2313,7 +2320,7 @@ function fd({ model: e }) {
 	return t?.uploads.value.length ? Y("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": H("file.pending"),
+		"aria-label": W("file.pending"),
 		children: t.uploads.value.map((t) => Y(pd, {
 			upload: t,
 			model: e
@@ -2321,7 +2328,7 @@ function fd({ model: e }) {
 	}) : null;
 }
 function pd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = hr(t.name), s = () => a.files?.cancel(e);
+	let o = pr(t.name), s = () => a.files?.cancel(e);
 	return Y("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Y("div", {
@@ -2337,36 +2344,36 @@ function pd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: H("file.cancel", { file: o }),
+					iconLabel: W("file.cancel", { file: o }),
 					icon: hs,
 					onClick: s
 				}),
 				!i && Y("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": H("file.progress", { file: o })
+					"aria-label": W("file.progress", { file: o })
 				})
 			]
 		}), i ? Y("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Y("p", { children: di(i) }),
+				Y("p", { children: li(i) }),
 				!dd.includes(i.status ?? 0) && Y(Z, {
 					onClick: () => a.files?.retry(e),
-					children: H("file.again")
+					children: W("file.again")
 				}),
 				Y(Z, {
 					bare: !0,
 					onClick: s,
-					children: H("talk.throwAway")
+					children: W("talk.throwAway")
 				})
 			]
 		}) : Y("span", {
 			class: "at",
-			children: t.size > 0 && H("file.sent", {
-				sent: li(n),
-				all: li(t.size)
+			children: t.size > 0 && W("file.sent", {
+				sent: si(n),
+				all: si(t.size)
 			})
 		})]
 	});
@@ -2374,7 +2381,7 @@ function pd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 // src/conversation/files/files.ts
 var md = 4, hd = 24e4, gd = ca, _d = class {
 	constructor(e, t, n = "") {
-		G(this, "uploads", L([])), G(this, "limits", L(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		K(this, "uploads", z([])), K(this, "limits", z(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2386,7 +2393,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: W(),
+			id: _i(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2400,7 +2407,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: W(),
+			id: _i(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2413,7 +2420,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: W(),
+			id: _i(),
 			sent: 0
 		})), this.run();
 	}
@@ -2429,7 +2436,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), ea).href
+			url: new URL(e.url.slice(1), gi).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
@@ -2455,10 +2462,10 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
 				let n = await this.post(t), r = n?.code === "no_file_store" || e >= md && !!n?.status;
-				n && oa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				n && aa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await na(Math.max(n.retry_ms ?? 0, ta(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await ta(Math.max(n.retry_ms ?? 0, ea(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2469,7 +2476,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ea)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, gi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
@@ -2496,7 +2503,7 @@ function ef(e) {
 // src/conversation/model.ts
 var tf = 30, nf = 8e3, rf = 9e5, af = class {
 	constructor(e) {
-		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", L([])), G(this, "parties", L(new Map())), G(this, "outbox", L([])), G(this, "typists", L(new Map())), G(this, "answers", L(new Map())), G(this, "originals", L(new Map())), G(this, "read", L(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "originalTimers", new Map()), G(this, "markedRead", 0);
+		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", z([])), K(this, "parties", z(new Map())), K(this, "outbox", z([])), K(this, "typists", z(new Map())), K(this, "answers", z(new Map())), K(this, "originals", z(new Map())), K(this, "read", z(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
 		this.options = e, this.session = t, this.files = e.token ? new _d(t, e.token, e.through) : null, this.thread = new eo({
 			name: `session.${t}`,
@@ -2590,19 +2597,19 @@ var tf = 30, nf = 8e3, rf = 9e5, af = class {
 		e >= tf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), tf - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), _t(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function of({ model: e, onEdit: t, explain: n = di, describeWrite: r = () => "", actions: i, id: a }) {
+function of({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Y("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": H("talk.pending"),
+		"aria-label": W("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
 			return Y("div", {
@@ -2625,7 +2632,7 @@ function of({ model: e, onEdit: t, explain: n = di, describeWrite: r = () => "",
 						onEdit: t
 					}) : Y("span", {
 						class: "at state",
-						children: [Y(us, { size: "small" }), H("talk.sending")]
+						children: [Y(us, { size: "small" }), W("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2642,13 +2649,13 @@ function sf({ entry: e, reason: t, model: n, onEdit: r }) {
 			e.frame.text !== void 0 && Y(Z, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: H("talk.takeBack")
+				children: W("talk.takeBack")
 			}),
 			Y(Z, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: H("talk.throwAway")
+				children: W("talk.throwAway")
 			})
 		]
 	});
@@ -2660,23 +2667,23 @@ var cf = {
 	idle: "talk.endedIdle"
 };
 function lf(e) {
-	return hr(e?.nick || H("talk.someone"));
+	return pr(e?.nick || W("talk.someone"));
 }
 var uf = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : H(e, { name: lf(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: lf(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return H("talk.retracted");
-		case "closed": return H(cf[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? H("talk.renamed", { name: hr(e.nick) }) : e.kind === "file" ? H("talk.file", {
+		case "message_deleted": return W("talk.retracted");
+		case "closed": return W(cf[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: pr(e.nick) }) : e.kind === "file" ? W("talk.file", {
 			name: lf(t.party(e.by)),
-			file: hr(e.name)
+			file: pr(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
@@ -2696,7 +2703,7 @@ function df({ model: e }) {
 					class: "what",
 					children: [Y("span", {
 						class: "unseen",
-						children: H("talk.typing", { name: lf(r) })
+						children: W("talk.typing", { name: lf(r) })
 					}), n ? Y("span", {
 						class: "preview",
 						dir: "auto",
@@ -2722,7 +2729,7 @@ function ff({ label: e, by: t, model: n }) {
 		children: e
 	}) : Y("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? H("talk.you") : lf(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? W("talk.you") : lf(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
@@ -2733,7 +2740,7 @@ var pf = [
 	"image/webp"
 ];
 function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
-	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = z(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
+	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = V(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
 	}, () => m.value = !0), g = pf.includes(l) && !!t.files && !m.value;
 	return Y("div", {
@@ -2756,7 +2763,7 @@ function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 					}),
 					n ? Y("p", {
 						class: "soft",
-						children: H("file.gone", { file: hr(s) })
+						children: W("file.gone", { file: pr(s) })
 					}) : g ? Y(hf, {
 						seq: u,
 						name: s,
@@ -2776,19 +2783,19 @@ function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 							}),
 							Y("span", {
 								class: "soft",
-								children: li(c)
+								children: si(c)
 							}),
 							t.files && Y(ms, {}),
 							t.files && Y("span", {
 								class: "unseen",
-								children: H("file.save")
+								children: W("file.save")
 							})
 						]
 					}),
 					o,
 					m.value && !n && Y("p", {
 						class: "trouble",
-						children: H("file.trouble")
+						children: W("file.trouble")
 					})
 				]
 			}),
@@ -2800,16 +2807,16 @@ function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 					model: t
 				}), Y("time", {
 					dateTime: f,
-					title: mi(f),
-					children: U(f)
+					title: fi(f),
+					children: G(f)
 				})]
 			})
 		]
 	});
 }
 function hf({ seq: e, name: t, model: n, onError: r }) {
-	let i = z(""), a = z(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	M(() => void o(!1), [e]);
+	let i = V(""), a = V(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	N(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
@@ -2826,7 +2833,7 @@ function hf({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": H("file.open", { file: hr(t) }),
+		"aria-label": W("file.open", { file: pr(t) }),
 		children: Y("img", {
 			src: i.value || void 0,
 			alt: t,
@@ -2838,7 +2845,7 @@ function hf({ seq: e, name: t, model: n, onError: r }) {
 	});
 }
 function gf({ seq: e, name: t, model: n }) {
-	let r = z(!1), i = () => {
+	let r = V(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
 	return r.value ? Y(Z, {
@@ -2846,25 +2853,25 @@ function gf({ seq: e, name: t, model: n }) {
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: H("file.sure")
+		children: W("file.sure")
 	}) : Y(Z, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: H("file.remove", { file: hr(t) }),
+		iconLabel: W("file.remove", { file: pr(t) }),
 		icon: hs,
 		onClick: i
 	});
 }
 // src/conversation/timeline/Day.tsx
-var _f = L(Date.now());
+var _f = z(Date.now());
 setInterval(() => {
 	new Date().getDate() !== new Date(_f.value).getDate() && (_f.value = Date.now());
 }, 3e4);
 function ep({ at: e }) {
 	return Y("p", {
 		class: "day",
-		children: gi(e, _f.value)
+		children: mi(e, _f.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
@@ -2880,8 +2887,8 @@ function tp({ event: e, model: t, original: n, shown: r = e.text }) {
 }
 var np = ({ at: e }) => Y("time", {
 	dateTime: e,
-	title: mi(e),
-	children: U(e)
+	title: fi(e),
+	children: G(e)
 });
 function rp({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
@@ -2938,7 +2945,7 @@ function ip({ seq: e, model: t }) {
 	let n = t.read.value >= e;
 	return Y(x, { children: [Y(n ? ls : ss, { size: "small" }), Y("span", {
 		class: "mark",
-		children: H(n ? "talk.read" : "talk.sent")
+		children: W(n ? "talk.read" : "talk.sent")
 	})] });
 }
 function ap({ event: e, to: t, ...n }) {
@@ -2968,7 +2975,7 @@ function op({ event: e, model: t }) {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			H("talk.shared", { name: t.isMine(e.by) ? H("talk.you") : lf(t.parties.value.get(e.by ?? 0)) }),
+			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : lf(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Y("a", {
 				href: n,
@@ -2989,7 +2996,7 @@ function cp(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
 		let e = lp(s, t, n, a);
-		e && (o && hi(o.at, s.at) === 0 || i.push({
+		e && (o && pi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
@@ -3035,7 +3042,7 @@ function up(e, t) {
 // src/conversation/timeline/Timeline.tsx
 var dp = 120, fp = 80;
 function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whisper: i, author: a, original: o, customer: s, unread: c, id: l, children: u }) {
-	let d = N(null), f = N(!0), p = N(0), m = N(0), h = z(dp), g = !!s, _ = at(() => mn(() => (e.parties.value, cp(g ? ad(t.value) : t.value, {
+	let d = P(null), f = P(!0), p = P(0), m = P(0), h = V(dp), g = !!s, _ = F(() => fn(() => (e.parties.value, cp(g ? ad(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3045,19 +3052,21 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 		r,
 		c,
 		g
-	]), v = _.value.slice(-h.value), y = v.length < _.value.length, b = () => {
+	]), v = F(() => fn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, y = _.value.slice(-h.value), b = y.length < _.value.length, x = () => {
 		let { current: e } = d;
 		e && f.current && (e.scrollTop = e.scrollHeight);
-	}, x = () => {
+	}, S = () => {
 		let { current: e } = d;
-		e && y && (m.current = e.scrollHeight - e.scrollTop, h.value += dp);
+		e && b && (m.current = e.scrollHeight - e.scrollTop, h.value += dp);
 	};
-	return it(() => {
+	return rt(() => {
 		d.current && m.current && (d.current.scrollTop = d.current.scrollHeight - m.current), m.current = 0;
-	}, [h.value]), it(b), it(() => void (hl.peek() ? Promise.resolve() : _l ??= eu()), []), M(() => {
+	}, [h.value]), rt(() => {
+		v && (f.current = !0);
+	}, [v]), rt(x), rt(() => void (hl.peek() ? Promise.resolve() : _l ??= eu()), []), N(() => {
 		let { current: e } = d;
 		if (!e) return;
-		let t = new ResizeObserver(b);
+		let t = new ResizeObserver(x);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
@@ -3070,27 +3079,27 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 			let t = e.scrollTop < p.current;
 			p.current = e.scrollTop;
 			let n = e.scrollHeight - e.scrollTop - e.clientHeight < fp;
-			f.current = n || f.current && !t, e.scrollTop < fp ? x() : f.current && h.value > dp && (h.value = dp);
+			f.current = n || f.current && !t, e.scrollTop < fp ? S() : f.current && h.value > dp && (h.value = dp);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": H("talk.messages"),
+		"aria-label": W("talk.messages"),
 		children: Y("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
-				y && Y("button", {
+				b && Y("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: x,
-					children: H("talk.earlier")
+					onClick: S,
+					children: W("talk.earlier")
 				}),
 				Y("div", {
 					class: "log",
 					id: l,
 					role: "log",
-					"aria-label": H("talk.messages"),
+					"aria-label": W("talk.messages"),
 					"aria-relevant": "additions",
-					children: v.map((t) => Y(n, {
+					children: y.map((t) => Y(n, {
 						row: t,
 						model: e,
 						whisper: i,
@@ -3109,7 +3118,7 @@ function mp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 		case "day": return Y(ep, { at: e.at });
 		case "new": return Y("p", {
 			class: "fresh",
-			children: H("talk.new")
+			children: W("talk.new")
 		});
 		case "line": return Y("p", {
 			class: `event ${e.event.type}`,
@@ -3139,13 +3148,13 @@ function mp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/chat/notify/push.ts
-var hp = `push.${J.service}`, gp = L(null);
+var hp = `push.${J.service}`, gp = z(null);
 async function _p(e) {
-	e?.vapid_key && "PushManager" in window && (gp.value = await V(() => import("./chat-notify-subscription.js"), [], import.meta.url));
+	e?.vapid_key && "PushManager" in window && (gp.value = await U(() => import("./chat-notify-subscription.js"), [], import.meta.url));
 }
 var em = class {
 	constructor(e, t) {
-		G(this, "choice", L(null)), G(this, "hasFailed", L(!1)), G(this, "store", void 0), G(this, "key", ""), G(this, "visit", null), G(this, "requests", Promise.resolve()), this.store = e, this.choice.value = e.get(hp), R(() => {
+		K(this, "choice", z(null)), K(this, "hasFailed", z(!1)), K(this, "store", void 0), K(this, "key", ""), K(this, "visit", null), K(this, "requests", Promise.resolve()), this.store = e, this.choice.value = e.get(hp), B(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3164,7 +3173,7 @@ var em = class {
 		try {
 			let e = await (ns ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
-				device: W(),
+				device: _i(),
 				key: n,
 				subscription: e
 			}), this.visit && this.follow(this.visit);
@@ -3194,8 +3203,8 @@ var em = class {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, tm = new ao("localStorage", "holdfast."), nm = L(tm.get("sound") ?? !0);
-R(() => tm.set("sound", nm.value));
+}, tm = new ao("localStorage", "holdfast."), nm = z(tm.get("sound") ?? !0);
+B(() => tm.set("sound", nm.value));
 var rm = null;
 function im() {
 	if (nm.value && navigator.userActivation?.hasBeenActive !== !1) try {
@@ -3210,7 +3219,7 @@ function am(e, t, n) {
 // src/chat/site/currentPage.ts
 var om = 5e3, sm = 100, cm = class {
 	constructor(e) {
-		G(this, "store", void 0), G(this, "key", `page.${J.service}`), G(this, "timer", void 0), this.store = e;
+		K(this, "store", void 0), K(this, "key", `page.${J.service}`), K(this, "timer", void 0), this.store = e;
 	}
 	created(e, t) {
 		this.store.set(this.key, {
@@ -3238,7 +3247,7 @@ var om = 5e3, sm = 100, cm = class {
 			};
 			this.store.set(this.key, e);
 			let i = {
-				id: W(),
+				id: _i(),
 				set: { "customer.page": t }
 			};
 			q("POST /v1/sessions/{session}/data", {
@@ -3254,7 +3263,7 @@ var om = 5e3, sm = 100, cm = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, lm = 512, um = L(!ns), dm = L({}), fm = L({}), pm = L("");
+}, lm = 512, um = z(!ns), dm = z({}), fm = z({}), pm = z("");
 function Q(e, t = {}) {
 	ns && window.parent.postMessage({
 		holdfast: e,
@@ -3303,12 +3312,12 @@ function _m(e, t) {
 	});
 }
 function eh(e, t) {
-	return t instanceof K ? e.resume ? H("refused.link") : e.invitation && [
+	return t instanceof oa ? e.resume ? W("refused.link") : e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? H("refused.invitation") : di(t.details) : di({});
+	].includes(t.status) ? W("refused.invitation") : li(t.details) : li({});
 }
 var th = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), nh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
 async function rh(e, t) {
@@ -3337,14 +3346,14 @@ async function ah(e, t, n) {
 }
 var oh = class {
 	constructor(e, t) {
-		G(this, "store", void 0), G(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
+		K(this, "store", void 0), K(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
 	get() {
 		return this.store.get(this.name);
 	}
 	begin(e) {
 		let t = {
-			key: W(),
+			key: _i(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3363,7 +3372,7 @@ var oh = class {
 	}
 }, sh = class {
 	constructor() {
-		G(this, "number", L(null)), G(this, "minutes", L(null)), G(this, "timer", void 0), G(this, "turn", 0);
+		K(this, "number", z(null)), K(this, "minutes", z(null)), K(this, "timer", void 0), K(this, "turn", 0);
 	}
 	async wait(e) {
 		this.turn += 1;
@@ -3383,12 +3392,12 @@ var oh = class {
 	}
 }, ch = class {
 	constructor() {
-		G(this, "left", L(null)), G(this, "timer", void 0);
+		K(this, "left", z(null)), K(this, "timer", void 0);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = ra.secondsUntil(e);
+			this.left.value = na.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
@@ -3407,18 +3416,18 @@ function uh(e, t) {
 // src/chat/chat.ts
 var $ = new ao("localStorage", "holdfast."), dh = class {
 	constructor(e) {
-		G(this, "view", L("form")), G(this, "model", L(null)), G(this, "line", L("")), G(this, "ended", L("")), G(this, "asks", L(!1)), G(this, "trouble", L("")), G(this, "unread", L(0)), G(this, "peek", L(null)), G(this, "place", new sh()), G(this, "idle", new ch()), G(this, "push", void 0), G(this, "question", fc($, `question.${J.service}`)), G(this, "text", fc($, `draft.${J.service}`)), G(this, "partner", mn(() => {
+		K(this, "view", z("form")), K(this, "model", z(null)), K(this, "line", z("")), K(this, "ended", z("")), K(this, "asks", z(!1)), K(this, "trouble", z("")), K(this, "unread", z(0)), K(this, "peek", z(null)), K(this, "place", new sh()), K(this, "idle", new ch()), K(this, "push", void 0), K(this, "question", fc($, `question.${J.service}`)), K(this, "text", fc($, `draft.${J.service}`)), K(this, "partner", fn(() => {
 			let { value: e } = this.model;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), G(this, "canReopen", mn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), G(this, "service", void 0), G(this, "pages", new cm($)), G(this, "isReopening", !1), G(this, "visits", void 0), G(this, "visit", void 0), G(this, "connection", null), G(this, "isInvited", void 0), this.service = e, this.push = new em($, e);
+		})), K(this, "canReopen", fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), K(this, "service", void 0), K(this, "pages", new cm($)), K(this, "isReopening", !1), K(this, "visits", void 0), K(this, "visit", void 0), K(this, "connection", null), K(this, "isInvited", void 0), this.service = e, this.push = new em($, e);
 		let t = new oh($, J.service), n = t.get(), r = gm(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
 		this.isInvited = !!i, this.visits = i ? new oh($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !gm(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), hm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), R(() => this.looked()), R(() => {
+		})), this.visits.watch((e) => this.elsewhere(e)), hm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
 			let [e, t] = [pm.value, this.line.value === "connected"];
 			e && t && hm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
-		}), R(() => {
+		}), B(() => {
 			let t = !!e.value?.async;
 			this.model.value && hm(this.visit) && ah(this.visit, this.visits, t);
 		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
@@ -3432,7 +3441,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": B.value,
+			"customer.language": H.value,
 			...th({ "customer.page": pm.value }),
 			...nh(fm.value),
 			...e.data
@@ -3500,7 +3509,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), _t(() => {
+		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), ht(() => {
 			this.question.value ||= e.text ?? "", this.trouble.value = eh(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
@@ -3516,7 +3525,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), this.push.follow(e), _t(() => {
+		this.connect(e, r), this.push.follow(e), ht(() => {
 			this.model.value = r, this.ended.value = "", this.view.value = "talk";
 		});
 	}
@@ -3530,7 +3539,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 				this.ended.value || (this.line.value = e);
 			},
 			onEnd: (e) => {
-				this.asks.value = !1, this.over(e);
+				this.asks.value = !1, e === "over" && t.thread.end(), this.over(e);
 			}
 		}), this.connection.start();
 	}
@@ -3538,7 +3547,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 		let n = this.model.value;
 		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && uh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
 		let r = id(e);
-		r === null || e.by === t.party || ra.now() - Date.parse(e.at) > 6e4 || (fh() || (this.unread.value += 1, um.value || (this.peek.value = {
+		r === null || e.by === t.party || na.now() - Date.parse(e.at) > 6e4 || (fh() || (this.unread.value += 1, um.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
 		}), im()), queueMicrotask(() => this.looked()));
@@ -3547,7 +3556,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, _t(() => {
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, ht(() => {
 			this.model.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
@@ -3567,23 +3576,23 @@ function ph(e, t = e) {
 // src/chat/copy.ts
 var mh = (e) => e.replace(/[\u2066-\u2069]/g, "");
 function hh(e) {
-	let t = (t) => e.isMine(t) ? H("talk.you") : e.party(t)?.nick || H("talk.someone");
+	let t = (t) => e.isMine(t) ? W("talk.you") : e.party(t)?.nick || W("talk.someone");
 	return ad(e.events.value).flatMap((n) => {
-		if (n.type === "message") return [`${U(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${U(n.at)} ${t(n.by)}: ${n.url}`];
+		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
 		let r = uf(n, e);
-		return r ? [`${U(n.at)} ${mh(r)}`] : [];
+		return r ? [`${G(n.at)} ${mh(r)}`] : [];
 	});
 }
 function gh(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		mi(n),
+		fi(n),
 		"",
 		...hh(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${H("copy.title", { day: mh(gi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${W("copy.title", { day: mh(mi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
 function _h({ chat: e, title: t }) {
@@ -3607,7 +3616,7 @@ function _h({ chat: e, title: t }) {
 					Y(fd, { model: n }),
 					e.ended.value === "token" && Y("p", {
 						class: "event",
-						children: H("refused.gone")
+						children: W("refused.gone")
 					})
 				]
 			}, n.session),
@@ -3617,11 +3626,11 @@ function _h({ chat: e, title: t }) {
 				role: "status",
 				hidden: a === null,
 				children: [
-					a !== null && Y("b", { children: a ? H("wait.place", { count: a }) : H("wait.moment") }),
-					!!a && o !== null && Y("p", { children: H("wait.estimate", { count: o }) }),
+					a !== null && Y("b", { children: a ? W("wait.place", { count: a }) : W("wait.moment") }),
+					!!a && o !== null && Y("p", { children: W("wait.estimate", { count: o }) }),
 					!!a && Y("p", {
 						class: "soft",
-						children: H("wait.more")
+						children: W("wait.more")
 					})
 				]
 			}),
@@ -3643,11 +3652,11 @@ function _h({ chat: e, title: t }) {
 					id: "again",
 					icon: gs,
 					onClick: () => e.again(),
-					children: H("menu.new")
+					children: W("menu.new")
 				}), Y(Z, {
 					icon: ms,
 					onClick: () => n && gh(n, t),
-					children: H("menu.save")
+					children: W("menu.save")
 				})]
 			})
 		]
@@ -3661,19 +3670,19 @@ function eg({ chat: e }) {
 			class: "notice",
 			role: "alert",
 			hidden: t === null,
-			children: t ? H("idle.left", { count: t }) : H("idle.over")
+			children: t ? W("idle.left", { count: t }) : W("idle.over")
 		}),
 		Y("p", {
 			class: "notice",
 			role: "status",
 			hidden: e.line.value !== "reconnecting",
-			children: H("line.reconnecting")
+			children: W("line.reconnecting")
 		}),
 		e.push.hasFailed.value && Y("p", {
 			id: "notify-failed",
 			class: "notice",
 			role: "alert",
-			children: H("notify.failed")
+			children: W("notify.failed")
 		})
 	] });
 }
@@ -3694,7 +3703,7 @@ ${e}` : t, ng = new ao("localStorage", "holdfast."), rg = [
 	phone: "tel"
 }, og = () => [{
 	name: "name",
-	label: H("form.name"),
+	label: W("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
@@ -3703,12 +3712,12 @@ function sg(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = H("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = H("form.email"));
+		a && !e ? n[r] = W("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = W("form.email"));
 	}
 	return n;
 }
 function cg({ chat: e, service: t, hidden: n }) {
-	let r = z({}), i = t?.fields.length ? t.fields : og(), a = e.view.value === "starting";
+	let r = V({}), i = t?.fields.length ? t.fields : og(), a = e.view.value === "starting";
 	return Y("form", {
 		id: "welcome",
 		class: "form",
@@ -3730,7 +3739,7 @@ function cg({ chat: e, service: t, hidden: n }) {
 		noValidate: !0,
 		children: [
 			Y(rc, {
-				label: H("form.question"),
+				label: W("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3753,7 +3762,7 @@ function cg({ chat: e, service: t, hidden: n }) {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: H(a ? "line.connecting" : "form.start")
+				children: W(a ? "line.connecting" : "form.start")
 			})
 		]
 	});
@@ -3762,7 +3771,7 @@ function lg({ field: e, trouble: t }) {
 	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = fc(ng, `field.${n}`), c = dm.value[n];
 	return Y(rc, {
 		label: r,
-		hint: a ? "" : H("form.optional"),
+		hint: a ? "" : W("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
 		type: ig[i],
@@ -3777,7 +3786,7 @@ function lg({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			emptyLabel: H("form.choose")
+			emptyLabel: W("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
@@ -3804,7 +3813,7 @@ function ug({ chat: e, title: t }) {
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${H("line.here")}` : r && r !== "reconnecting" ? H(`line.${r}`) : ""
+				children: r === "connected" && n ? `${t}, ${W("line.here")}` : r && r !== "reconnecting" ? W(`line.${r}`) : ""
 			})]
 		}),
 		e.model.value && Y(dg, {
@@ -3813,15 +3822,15 @@ function ug({ chat: e, title: t }) {
 		}),
 		ns && Y(Z, {
 			bare: !0,
-			iconLabel: H("menu.close"),
+			iconLabel: W("menu.close"),
 			icon: as,
 			onClick: () => Q("close")
 		})
 	] });
 }
 function dg({ chat: e, title: t }) {
-	let n = z(!1), r = N(null), i = e.model.value, a = !!e.push.choice.value;
-	M(() => {
+	let n = V(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
+	N(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -3840,7 +3849,7 @@ function dg({ chat: e, title: t }) {
 		},
 		children: [Y(Z, {
 			bare: !0,
-			iconLabel: H("menu.open"),
+			iconLabel: W("menu.open"),
 			icon: os,
 			"aria-expanded": n.value,
 			onClick: () => {
@@ -3854,7 +3863,7 @@ function dg({ chat: e, title: t }) {
 					bare: !0,
 					icon: ms,
 					onClick: o(() => i && gh(i, t)),
-					children: H("menu.save")
+					children: W("menu.save")
 				}),
 				Y(Z, {
 					bare: !0,
@@ -3863,7 +3872,7 @@ function dg({ chat: e, title: t }) {
 					onClick: () => {
 						nm.value = !nm.value;
 					},
-					children: [H("menu.sound"), nm.value ? Y(ss, {}) : null]
+					children: [W("menu.sound"), nm.value ? Y(ss, {}) : null]
 				}),
 				gp.value && !e.ended.value && Y(Z, {
 					bare: !0,
@@ -3871,19 +3880,19 @@ function dg({ chat: e, title: t }) {
 					icon: gs,
 					"aria-pressed": a,
 					onClick: () => e.push.toggle(),
-					children: [H("notify.button"), a ? Y(ss, {}) : null]
+					children: [W("notify.button"), a ? Y(ss, {}) : null]
 				}),
 				e.ended.value ? Y(Z, {
 					bare: !0,
 					icon: gs,
 					onClick: o(() => e.again()),
-					children: H("menu.new")
+					children: W("menu.new")
 				}) : Y(Z, {
 					bare: !0,
 					id: "end",
 					icon: hs,
 					onClick: o(() => e.end()),
-					children: H("menu.end")
+					children: W("menu.end")
 				})
 			]
 		})]
@@ -3900,7 +3909,7 @@ function fg({ name: e, text: t, onClose: n }) {
 			Y("button", {
 				type: "button",
 				class: "said",
-				"aria-label": H("peek.open"),
+				"aria-label": W("peek.open"),
 				onClick: () => Q("open"),
 				children: [Y("b", {
 					dir: "auto",
@@ -3912,7 +3921,7 @@ function fg({ name: e, text: t, onClose: n }) {
 			}),
 			Y(Z, {
 				bare: !0,
-				iconLabel: H("menu.close"),
+				iconLabel: W("menu.close"),
 				icon: hs,
 				onClick: n
 			})
@@ -3925,10 +3934,10 @@ function pg({ service: e }) {
 	return Y("div", {
 		class: "hello",
 		children: [
-			Y("h2", { children: n ? (t = e.opens_at) ? hi(Date.now(), t) === 0 ? H("form.opensToday", { time: U(t) }) : H("form.opens", {
-				day: gi(t),
-				time: U(t)
-			}) : H("form.closed") : H("form.hello") }),
+			Y("h2", { children: n ? (t = e.opens_at) ? pi(Date.now(), t) === 0 ? W("form.opensToday", { time: G(t) }) : W("form.opens", {
+				day: mi(t),
+				time: G(t)
+			}) : W("form.closed") : W("form.hello") }),
 			e?.greeting && !n && Y("p", {
 				dir: "auto",
 				children: e.greeting
@@ -3952,15 +3961,15 @@ function hg() {
 }
 var gg = matchMedia("(prefers-color-scheme: dark)");
 gg.addEventListener("change", hg), hg();
-var _g = document.getElementById("page"), e_ = L(null), t_ = J.notify || J.unsubscribe ? null : new dh(e_), n_ = async function(e, t) {
-	let n = _r(e, t);
+var _g = document.getElementById("page"), e_ = z(null), t_ = J.notify || J.unsubscribe ? null : new dh(e_), n_ = async function(e, t) {
+	let n = hr(e, t);
 	try {
-		await Promise.all(mr.map((e) => e(n)));
+		await Promise.all(fr.map((e) => e(n)));
 	} catch {
-		await Promise.all(mr.map((e) => e("en")));
+		await Promise.all(fr.map((e) => e("en")));
 	}
-	B.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = B.value, document.documentElement.dir = pr.includes(n) ? "rtl" : "ltr";
-}([J.language, ...navigator.languages].filter(Boolean), si), r_ = async function(e) {
+	H.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = H.value, document.documentElement.dir = dr.includes(n) ? "rtl" : "ltr";
+}([J.language, ...navigator.languages].filter(Boolean), ai), r_ = async function(e) {
 	let t = { language: J.language || navigator.language };
 	try {
 		return await la(() => q("GET /v1/services/{service}", {
@@ -3968,22 +3977,22 @@ var _g = document.getElementById("page"), e_ = L(null), t_ = J.notify || J.unsub
 			query: t
 		}));
 	} catch (e) {
-		if (e instanceof K) return null;
+		if (e instanceof oa) return null;
 		throw e;
 	}
 }(J.service).then((e) => {
 	e_.value = e, e?.track_page && Q("track"), _p(e);
 });
-mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), na(500)]).then(() => mg.classList.remove("early")), _g && function(t, n) {
+mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), ta(500)]).then(() => mg.classList.remove("early")), _g && function(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], D(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), ce(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
 }(t_ ? Y(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
 		let n = J.title || ph(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
 		let a = um.value ? null : e.peek.value;
-		return M(() => Q("unread", { count: i }), [i]), M(() => {
+		return N(() => Q("unread", { count: i }), [i]), N(() => {
 			document.documentElement.classList.toggle("peeks", !!a), Q("peek", { on: !!a });
 		}, [!!a]), a ? Y(fg, {
 			...a,
@@ -4018,7 +4027,7 @@ mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), na(500)]).then((
 ) : Y(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = z("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || ph(J.service, e?.title), a = async () => {
+		let t = V("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || ph(J.service, e?.title), a = async () => {
 			if (!n) return gp.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
 			await la(() => q("POST /v1/sessions/{session}/unsubscribe", {
@@ -4035,14 +4044,14 @@ mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), na(500)]).then((
 				}),
 				Y("p", {
 					role: "status",
-					children: H(`${r}.${t.value}`)
+					children: W(`${r}.${t.value}`)
 				}),
 				Y(Z, {
 					primary: !0,
 					hidden: t.value === "done",
 					disabled: !n && !gp.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
-					children: H(`${r}.button`)
+					children: W(`${r}.button`)
 				})
 			]
 		});
@@ -4052,4 +4061,4 @@ mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), na(500)]).then((
 var i_ = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", i_), i_(), R(() => Q("talking", { on: !!t_?.model.value && !t_.ended.value }));
+window.addEventListener("focus", i_), i_(), B(() => Q("talking", { on: !!t_?.model.value && !t_.ended.value }));

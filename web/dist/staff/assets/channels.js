@@ -1,23 +1,23 @@
-import { $ as e, $t as t, A as n, Bn as r, Bt as i, C as a, Cn as o, E as s, En as c, Ft as l, G as u, Gn as d, H as f, Jn as p, Jt as m, Ln as h, Mt as g, Nt as _, On as v, Pn as ee, Qn as y, Rn as te, S as ne, U as re, Un as ie, V as b, Vn as ae, W as oe, Wn as se, Xt as x, Z as S, _ as ce, _t as le, b as ue, dt as de, en as C, fn as w, ft as et, gn as T, gt as tt, ht as E, ir as nt, lr as rt, lt as it, nn as at, nr as ot, nt as D, on as st, or as ct, pt as lt, qt as O, rr as ut, rt as k, sr as A, st as dt, tn as j, tr as M, v as en, w as tn, wt as nn, x as N } from "./shared.js";
+import { $ as e, $t as t, A as n, Bn as r, Bt as i, C as a, Cn as o, E as s, En as c, Ft as l, G as u, Gn as d, H as f, Jn as p, Jt as m, Ln as h, Mt as g, N as _, Nt as v, On as y, Pn as ee, Qn as b, Rn as te, S as ne, U as re, Un as ie, V as ae, Vn as oe, W as se, Wn as ce, Xt as x, Z as S, _ as le, _t as ue, b as de, dt as et, en as tt, fn as C, ft as nt, gn as rt, gt as it, ht as w, ir as T, lr as at, lt as E, nn as ot, nr as st, nt as D, on as ct, or as O, pt as k, qt as lt, rr as ut, rt as A, sr as j, st as dt, tn as en, tr as tn, v as nn, w as rn, wt as an, x as on } from "./shared.js";
 // src/channels/Badge.tsx
-var rn = new Map([
+var sn = new Map([
 	["whatsapp", g],
 	["twilio", i],
 	["smpp", i],
-	["telegram", _],
-	["instagram", de]
+	["telegram", v],
+	["instagram", et]
 ]);
-function P({ channel: e, ...n }) {
-	let r = e ? rn.get(t(e)?.kind) ?? it : m;
+function cn({ channel: e, ...n }) {
+	let r = e ? sn.get(t(e)?.kind) ?? E : m;
 	return x(r, { ...n });
 }
-function an({ channel: e, bare: t }) {
+function ln({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = C(e);
+	let n = tt(e);
 	return x("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && x(P, {
+		children: [!t && x(cn, {
 			channel: e,
 			size: "small"
 		}), x("span", {
@@ -28,63 +28,63 @@ function an({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var F = (e) => e.filter((e) => e?.trim()).join("\n");
-function I(t, n, r) {
+var M = (e) => e.filter((e) => e?.trim()).join("\n");
+function N(t, n, r) {
 	let i = n?.items[0];
 	if (!n || !i) return null;
 	switch (n.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return on(n, r) ? null : {
+		case "time": return un(n, r) ? null : {
 			kind: "menu",
-			text: F([e(t, n), L(n.items)])
+			text: M([e(t, n), P(n.items)])
 		};
-		case "cards": return sn(n, r) ? null : {
+		case "cards": return dn(n, r) ? null : {
 			kind: "cards",
-			text: cn(e(t, n), n)
+			text: er(e(t, n), n)
 		};
-		case "link": return r.link && i.url ? null : R(t, i);
-		case "media": return i.file || ln(i.url) && r.files.length > 0 ? null : R(t, i);
+		case "link": return r.link && i.url ? null : F(t, i);
+		case "media": return i.file || tr(i.url) && r.files.length > 0 ? null : F(t, i);
 		case "form": return r.forms ? null : {
 			kind: "form",
 			text: t
 		};
 	}
 }
-function on({ type: e, items: t, multiple: n }, r) {
+function un({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function sn({ items: e }, { cards: t }) {
+function dn({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function L(e, t = 1) {
-	return F(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function P(e, t = 1) {
+	return M(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function cn(e, { items: t }) {
+function er(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, F([
+		return n += a.length, M([
 			e,
 			t,
 			r,
 			...o,
-			L(a, n - a.length)
+			P(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function R(e, { title: t, text: n, url: r }) {
+function F(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: F([e, ...[
+		text: M([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var ln = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), z = {
+var tr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -186,51 +186,51 @@ var ln = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), z = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, B = se(z, { de: () => ie(() => import("./channels-de.js"), [], import.meta.url) });
+}, L = ce(I, { de: () => ie(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function un(e, t) {
+function nr(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/sms.ts
-var dn = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, V = /[\f^{}\\[~\]|€]/, er = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function tr(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !dn.test(e) && !V.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => V.test(e)).length);
+var rr = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, R = /[\f^{}\\[~\]|€]/, ir = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function ar(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !rr.test(e) && !R.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => R.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of er(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of ir(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var H = (e) => e === "twilio" || e === "smpp";
+var z = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function nr({ obstacle: e, onTemplate: t }) {
+function or({ obstacle: e, onTemplate: t }) {
 	let n = e === "optedOut";
 	return x("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			x(n ? O : E, {}),
-			x("p", { children: n ? B("closed.optedOut") : x(A, { children: [
-				x("b", { children: B(`closed.${e}`) }),
+			x(n ? lt : w, {}),
+			x("p", { children: n ? L("closed.optedOut") : x(j, { children: [
+				x("b", { children: L(`closed.${e}`) }),
 				" ",
-				B(t ? "closed.useTemplate" : "closed.wait")
+				L(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
 			!n && t && x(D, {
 				small: !0,
 				onClick: t,
-				children: B("template.choose")
+				children: L("template.choose")
 			})
 		]
 	});
 }
-function rr({ channel: e, text: t, content: n }) {
+function sr({ channel: e, text: t, content: n }) {
 	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, c = s && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
@@ -250,61 +250,61 @@ function rr({ channel: e, text: t, content: n }) {
 			s && c && x("span", {
 				class: c.unit === "minutes" ? "running-out" : "",
 				title: h(s),
-				children: B(`window.${c.unit}`, { count: c.count })
+				children: L(`window.${c.unit}`, { count: c.count })
 			}),
 			i && x("span", {
 				class: i.left <= 1 ? "running-out" : "",
-				children: B("window.quota", i)
+				children: L("window.quota", i)
 			}),
-			H(a) && x(U, { text: (o && I(t, n, o)?.text) ?? t })
+			z(a) && x(B, { text: (o && N(t, n, o)?.text) ?? t })
 		]
 	});
 }
-function U({ text: e }) {
+function B({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = tr(e.trim());
-	return x(A, { children: [x("span", { children: B("sms.segments", { count: t }) }), n && x("span", { children: B("sms.ucs2", { character: d(function(e) {
+	let { segments: t, forcesUcs2: n } = ar(e.trim());
+	return x(j, { children: [x("span", { children: L("sms.segments", { count: t }) }), n && x("span", { children: L("sms.ucs2", { character: d(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(n)) }) })] });
 }
-function ir({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let i = e && I(t, n, e);
-	return x(A, { children: [i && x("figure", {
+function cr({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
+	let i = e && N(t, n, e);
+	return x(j, { children: [i && x("figure", {
 		class: "channel-preview",
-		children: [x("figcaption", { children: B(`fallback.${i.kind}`) }), x("p", {
+		children: [x("figcaption", { children: L(`fallback.${i.kind}`) }), x("p", {
 			dir: "auto",
 			tabIndex: 0,
 			children: i.text
 		})]
 	}), r && e?.files.length === 0 && x("p", {
 		class: "channel-status",
-		children: B("fallback.file")
+		children: L("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var W = /\{\{\s*(\d+)\s*\}\}/g, ar = (e) => Math.max(0, ...Array.from(e.matchAll(W), ([, e]) => Number(e))), or = (e, t) => e.replace(W, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), G = (e) => ({
+var V = /\{\{\s*(\d+)\s*\}\}/g, lr = (e) => Math.max(0, ...Array.from(e.matchAll(V), ([, e]) => Number(e))), ur = (e, t) => e.replace(V, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), H = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function K({ templates: e }) {
+function U({ templates: e }) {
 	let t = p(""), n = p({}), r = e.find((e) => e.key === t.value) ?? e[0];
 	if (!r) return null;
 	let i = (e) => `${r.key} ${e}`, a = r.values.map((e, t) => n.value[i(t)] ?? e);
-	return x(A, { children: [
-		x(k, {
+	return x(j, { children: [
+		x(A, {
 			name: "template",
-			label: B("template.open"),
+			label: L("template.open"),
 			value: r.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${v(e.key)} (${te(e.language.replace("_", "-"))})`
+				label: `${y(e.key)} (${te(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		a.map((e, t) => x(k, {
+		a.map((e, t) => x(A, {
 			name: "value",
-			label: B("template.value", { number: t + 1 }),
+			label: L("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
@@ -315,143 +315,143 @@ function K({ templates: e }) {
 		}, i(t))),
 		x("figure", {
 			class: "channel-preview",
-			children: [x("figcaption", { children: B("template.preview") }), x("p", {
+			children: [x("figcaption", { children: L("template.preview") }), x("p", {
 				dir: "auto",
-				children: or(r.text, a)
+				children: ur(r.text, a)
 			})]
 		})
 	] });
 }
-function sr({ templates: e, onSend: t, onClose: n }) {
+function dr({ templates: e, onSend: t, onClose: n }) {
 	return x(u, {
-		title: B("template.title"),
-		action: B("template.send"),
+		title: L("template.title"),
+		action: L("template.send"),
 		onSubmit: (e) => {
-			t(G(e)), n();
+			t(H(e)), n();
 		},
 		onClose: n,
-		children: x(K, { templates: e })
+		children: x(U, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var cr = [
+var ei = [
 	1,
 	7,
 	30,
 	90,
 	365
-], lr = 7;
-function ur({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, a = f(() => w("GET /v1/sessions/{session}/block", { path: i }), e, r), o = p(!1), { busy: s, error: c, run: l } = b(), m = (e) => l(async () => {
+], ti = 7;
+function ni({ session: e, name: t, isOnChannel: n, revision: r }) {
+	let i = { session: e }, a = f(() => C("GET /v1/sessions/{session}/block", { path: i }), e, r), o = p(!1), { busy: s, error: c, run: l } = ae(), m = (e) => l(async () => {
 		let t = await e();
 		a.cancel(), a.data.value = t, o.value = !1;
 	}), g = (e) => () => {
 		c.value = "", o.value = e;
-	}, _ = (e) => m(() => T("PUT /v1/sessions/{session}/block", {
+	}, _ = (e) => m(() => rt("PUT /v1/sessions/{session}/block", {
 		path: i,
 		body: { for: `${e.get("days")}d` }
-	})), v = () => m(() => T("DELETE /v1/sessions/{session}/block", { path: i }));
+	})), v = () => m(() => rt("DELETE /v1/sessions/{session}/block", { path: i }));
 	if (!a.data.value) return null;
 	let { until: y } = a.data.value;
-	return x(A, { children: [x("div", {
+	return x(j, { children: [x("div", {
 		class: y ? "block-control blocked" : "block-control",
 		children: [y && x("span", {
 			class: "grow",
 			title: h(y),
-			children: B("block.until", { time: ee(y) })
+			children: L("block.until", { time: ee(y) })
 		}), x(D, {
 			small: !0,
 			...y ? {} : { icon: dt },
 			onClick: y ? v : g(!0),
-			children: B(y ? "block.lift" : "block.open")
+			children: L(y ? "block.lift" : "block.open")
 		})]
 	}), o.value ? x(u, {
-		title: B("block.title", { name: d(t) }),
-		action: B("block.open"),
+		title: L("block.title", { name: d(t) }),
+		action: L("block.open"),
 		disabled: s.value,
 		error: c.value,
 		onSubmit: _,
 		onClose: g(!1),
-		children: [x("p", { children: B(n ? "block.channel" : "block.web") }), x(dr, {})]
-	}) : x(oe, { text: c.value })] });
+		children: [x("p", { children: L(n ? "block.channel" : "block.web") }), x(ri, {})]
+	}) : x(se, { text: c.value })] });
 }
-function dr() {
-	let e = p(String(lr));
-	return x(k, {
+function ri() {
+	let e = p(String(ti));
+	return x(A, {
 		name: "days",
-		label: B("block.for"),
+		label: L("block.for"),
 		value: e.value,
-		choices: cr.map((e) => ({
+		choices: ei.map((e) => ({
 			value: String(e),
-			label: B("block.days", { count: e })
+			label: L("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var q = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, J = (e = [], t) => e.filter((e) => e.can_start || q(e, t));
+var W = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, G = (e = [], t) => e.filter((e) => e.can_start || W(e, t));
+function K(e, t) {
+	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
+	return W(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+}
+var q = ({ kind: e }) => e === "whatsapp" || z(e), ii = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && K(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(q) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function ei({ recipient: e, onOpen: t }) {
-	return !at() || J(j.value?.channels, e).length === 0 ? null : x(D, {
+function ai({ recipient: e, onOpen: t }) {
+	return !ot() || G(en.value?.channels, e).length === 0 ? null : x(D, {
 		small: !0,
-		icon: it,
+		icon: E,
 		onClick: () => t(e),
-		children: B("new.title")
+		children: L("new.title")
 	});
 }
-function ti(e) {
-	return e.code === "session_open" ? B("new.open") : e.code === "not_allowed" && e.field === "to" ? B("new.blocked") : re(e);
+function oi(e) {
+	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : re(e);
 }
-function ni({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: r, error: i, run: a } = b(ti), o = J(j.value?.channels, e), s = p(""), l = p({}), d = p(e.name === "Customer" ? "" : e.name), f = p(""), m = nt({
+function si({ recipient: e, onStarted: t, onClose: n }) {
+	let { busy: r, error: i, run: a } = ae(oi), o = G(en.value?.channels, e), s = p(""), l = p({}), d = p(e.name === "Customer" ? "" : e.name), f = p(""), m = T({
 		body: "",
 		key: ""
-	}), h = o.find((e) => e.channel === s.value) ?? o[0];
-	if (!h) return null;
-	let g = async (e) => {
-		let r = e.has("template") ? G(e) : { text: f.value.trim() }, i = {
-			channel: h.channel,
-			to: String(e.get("to")),
-			nick: d.value.trim(),
-			...r
-		};
-		m.current.body !== JSON.stringify(i) && (m.current = {
-			body: JSON.stringify(i),
-			key: c()
-		}), await a(async () => {
-			let { session: e } = await w("POST /v1/sessions", {
-				header: { "Idempotency-Key": m.current.key },
-				body: i
-			});
-			n(), t(e);
-		});
-	}, _ = h.kind === "whatsapp" || H(h.kind);
-	return x(u, {
-		title: B("new.title"),
-		action: B("new.send"),
+	}), h = o.find((e) => e.channel === s.value) ?? ii(o, e);
+	return h ? x(u, {
+		title: L("new.title"),
+		action: L("new.send"),
 		disabled: r.value,
 		error: i.value,
-		onSubmit: g,
+		onSubmit: async (e) => {
+			let r = e.has("template") ? H(e) : { text: f.value.trim() }, i = {
+				channel: h.channel,
+				to: String(e.get("to")),
+				nick: d.value.trim(),
+				...r
+			};
+			m.current.body !== JSON.stringify(i) && (m.current = {
+				body: JSON.stringify(i),
+				key: c()
+			}), await a(async () => {
+				let { session: e } = await C("POST /v1/sessions", {
+					header: { "Idempotency-Key": m.current.key },
+					body: i
+				});
+				n(), t(e);
+			});
+		},
 		onClose: n,
 		children: [
-			x(k, {
-				label: B("new.channel"),
+			x(A, {
+				label: L("new.channel"),
 				value: h.channel,
 				choices: o.map((e) => ({
 					value: e.channel,
-					label: C(e.channel)
+					label: tt(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
 					s.value = e.value, i.value = "";
 				}
 			}),
-			x(k, {
+			x(A, {
 				name: "to",
-				label: B(_ ? "new.phone" : "new.address"),
-				value: l.value[h.channel] ?? function(e, t) {
-					let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-					return q(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
-				}(h, e),
+				label: L(q(h) ? "new.phone" : "new.address"),
+				value: l.value[h.channel] ?? K(h, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
@@ -460,77 +460,77 @@ function ni({ recipient: e, onStarted: t, onClose: n }) {
 					[h.channel]: e.value
 				}
 			}),
-			x(k, {
-				label: B("new.name"),
-				hint: B("new.optional"),
+			x(A, {
+				label: L("new.name"),
+				hint: L("new.optional"),
 				value: d.value,
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => d.value = e.value
 			}),
-			x(ii, {
+			x(li, {
 				channel: h,
 				name: d.value.trim(),
 				text: f.value,
 				onText: (e) => f.value = e
 			}, h.channel)
 		]
-	});
+	}) : null;
 }
-var ri = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
+var ci = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: ar(n.text) }, (n, r) => function(e, t) {
+	values: Array.from({ length: lr(n.text) }, (n, r) => function(e, t) {
 		let n = e.split(/\{\{\s*nick\s*\}\}/);
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function ii({ channel: e, name: t, text: n, onText: r }) {
+function li({ channel: e, name: t, text: n, onText: r }) {
 	let i = e.templates.length > 0, a = p(i && e.has_window);
-	return x(A, { children: [i && x("fieldset", {
+	return x(j, { children: [i && x("fieldset", {
 		class: "switch first-message",
 		children: [x("legend", {
 			class: "unseen",
-			children: B("new.kind")
+			children: L("new.kind")
 		}), [!0, !1].map((e) => x("label", { children: [x("input", {
 			type: "radio",
 			name: "kind",
 			checked: a.value === e,
 			onChange: () => a.value = e
-		}), B(e ? "template.open" : "new.text")] }, e))]
-	}), a.value ? x(K, { templates: ri(e, t) }) : x(A, { children: [x(k, {
-		label: B("new.message"),
+		}), L(e ? "template.open" : "new.text")] }, e))]
+	}), a.value ? x(U, { templates: ci(e, t) }) : x(j, { children: [x(A, {
+		label: L("new.message"),
 		lines: 4,
 		value: n,
 		required: !0,
 		onInput: ({ currentTarget: e }) => r(e.value)
 	}), x("p", {
 		class: "channel-status",
-		children: [e.has_window && x("span", { children: B("new.needsWindow") }), H(e.kind) && x(U, { text: n })]
+		children: [e.has_window && x("span", { children: L("new.needsWindow") }), z(e.kind) && x(B, { text: n })]
 	})] })] });
 }
 // src/channels/session.ts
-var ai = ([e]) => e?.type === "created" && e.channel || "", oi = (e) => w("GET /v1/sessions/{session}/channel", { path: { session: e } }), si = [
+var ui = ([e]) => e?.type === "created" && e.channel || "", J = (e) => C("GET /v1/sessions/{session}/channel", { path: { session: e } }), di = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function ci({ session: e, events: t, outbox: r }) {
-	let i = ai(t.value), a = t.value.findLast((e) => n(e) !== null || si.includes(e.type)), o = r.value.findLast(({ state: e }) => e === "refused"), s = i && `${a?.seq} ${o?.n}`;
-	return f(async () => i ? oi(e) : null, `${e} ${i}`, s).data.value;
+function ea({ session: e, events: t, outbox: r }) {
+	let i = ui(t.value), a = t.value.findLast((e) => n(e) !== null || di.includes(e.type)), o = r.value.findLast(({ state: e }) => e === "refused"), s = i && `${a?.seq} ${o?.n}`;
+	return f(async () => i ? J(e) : null, `${e} ${i}`, s).data.value;
 }
-var li = (e) => M(() => y(() => un(e, S.value)), [e]).value;
+var ta = (e) => tn(() => b(() => nr(e, S.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function ui(e) {
+function na(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
 	}), i = new Map(), a = (e) => i.get(e) ?? e;
 	for (let o of e) if (o.type === "message_edited") {
 		let e = t.get(o.of);
-		e?.type === "message" && t.set(o.of, {
+		e?.type === "message" ? t.set(o.of, {
 			...e,
 			text: o.text
-		}), r(o.of, { isEdited: !0 });
+		}) : r(a(o.of), { caption: o.text }), r(a(o.of), { isEdited: !0 });
 	} else if (o.type === "message_deleted" && o.retracted) r(o.of, { isRetracted: !0 });
 	else if (o.type === "message_deleted") {
 		let e = a(o.of);
@@ -539,14 +539,14 @@ function ui(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: di(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: ra(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function di(e, { by: t, emoji: n }) {
+function ra(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
@@ -557,10 +557,10 @@ var Y = [
 	"delivered",
 	"read"
 ], X = (e, t) => e && Y.indexOf(e) > Y.indexOf(t) ? e : t;
-function ea(e) {
+function ia(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ta(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (aa(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -568,15 +568,15 @@ function ea(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, na(e, r)), r.type === "delivery_status" && ra(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, oa(e, r)), r.type === "delivery_status" && sa(t, r);
 	}
 	return t;
 }
-function ta(e, t) {
+function aa(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function na(e, t) {
+function oa(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
@@ -601,7 +601,7 @@ function na(e, t) {
 		code: a
 	};
 }
-function ra(e, t) {
+function sa(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -610,10 +610,10 @@ function ra(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, ia(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, ia(n, r));
+		else if (e.set(n, ca(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, ca(n, r));
 	}
 }
-function ia(e, t) {
+function ca(e, t) {
 	let n = X(e.reached, t);
 	return (e.status === "failed" ? !e.reached : Y.some((t) => t === e.status)) ? {
 		...e,
@@ -627,28 +627,28 @@ function ia(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var aa = new WeakMap();
+var la = new WeakMap();
 function Z(e) {
-	let t = aa.get(e) ?? y(() => {
+	let t = la.get(e) ?? b(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...ui(t),
-			channel: ai(t),
+			...na(t),
+			channel: ui(t),
 			service: n,
-			deliveries: ea(t)
+			deliveries: ia(t)
 		};
 	});
-	return aa.set(e, t), t;
+	return la.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-function oa(e, t) {
+function Q(e, t) {
 	switch (e.type) {
-		case "message_deleted": return B("message.unsent");
-		case "attachment_pending": return e.name || B("file.unnamed");
-		case "opt_out_changed": return B(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "message_deleted": return L("message.unsent");
+		case "attachment_pending": return e.name || L("file.unnamed");
+		case "opt_out_changed": return L(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? B("event.emailed") : e.outcome === "failed" ? B("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? L("event.emailed") : e.outcome === "failed" ? L("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -661,63 +661,63 @@ function oa(e, t) {
 		default: e.type;
 	}
 }
-var sa = new Map([
+var ua = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function Q(e, n) {
-	if (!("external" in e && e.external)) return ce(e, n);
-	let r = sa.get(t(Z(n).peek().channel)?.kind);
-	return r ? B("message.fromApp", { app: r }) : B("message.fromOtherApp");
+function $(e, n) {
+	if (!("external" in e && e.external)) return le(e, n);
+	let r = ua.get(t(Z(n).peek().channel)?.kind);
+	return r ? L("message.fromApp", { app: r }) : L("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function ca({ model: e, seq: t }) {
+function da({ model: e, seq: t }) {
 	let { bySeq: r, amendments: i } = Z(e).value, a = r.get(t), o = a?.type === "attachment_pending" ? i.get(t)?.file ?? a : a, c = e.party(a?.by);
 	return x("blockquote", {
 		class: "quote",
 		children: [
 			x("span", {
 				class: "unseen",
-				children: [B("quote.label"), " "]
+				children: [L("quote.label"), " "]
 			}),
 			c?.nick && x("b", { children: s(c) }),
 			x("span", {
 				class: "cut",
 				dir: "auto",
-				children: (o && (n(o) ?? oa(o, e))) ?? B("quote.missing")
+				children: (o && (n(o) ?? Q(o, e))) ?? L("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function la({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in z ? t : "unavailable");
-	return x(A, { children: [x("p", {
+function eo({ event: e, failure: t }) {
+	let n = t && (`file.failed.${t}` in I ? t : "unavailable");
+	return x(j, { children: [x("p", {
 		class: "row",
 		children: [
-			x(nn, { size: "large" }),
+			x(an, { size: "large" }),
 			x("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || B("file.unnamed")
+				children: e.name || L("file.unnamed")
 			}),
 			e.bytes !== void 0 && x("span", {
 				class: "soft",
-				children: ae(e.bytes)
+				children: oe(e.bytes)
 			})
 		]
 	}), x("p", {
 		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: B(n ? `file.failed.${n}` : "file.pending")
+		children: L(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
-function ua({ model: e, seq: t, name: n }) {
-	let r = p(""), i = p(!1), a = nt(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return ct(() => void o(!1), [t]), i.value ? x("p", {
+function to({ model: e, seq: t, name: n }) {
+	let r = p(""), i = p(!1), a = T(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return O(() => void o(!1), [t]), i.value ? x("p", {
 		class: "small-text soft",
-		children: B("file.unplayable")
+		children: L("file.unplayable")
 	}) : r.value ? x("audio", {
 		controls: !0,
 		preload: "metadata",
@@ -736,50 +736,50 @@ function ua({ model: e, seq: t, name: n }) {
 	}) : null;
 }
 // src/channels/timeline/Status.tsx
-var da = {
-	sending: E,
-	retrying: E,
-	sent: et,
-	delivered: lt,
-	read: lt,
-	skipped: tt,
-	failed: O
+var no = {
+	sending: w,
+	retrying: w,
+	sent: nt,
+	delivered: k,
+	read: k,
+	skipped: it,
+	failed: lt
 };
-function eo({ delivery: e, lacksReceipts: t, onResend: n }) {
-	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = da[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in z ? B(`reason.${a}`) : "";
-	return x(A, { children: [
-		c && x("span", { children: B("status.fallback") }),
+function ro({ delivery: e, lacksReceipts: t, onResend: n }) {
+	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = no[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in I ? L(`reason.${a}`) : "";
+	return x(j, { children: [
+		c && x("span", { children: L("status.fallback") }),
 		s && i && x("span", { children: [
-			x(le, { size: "small" }),
+			x(ue, { size: "small" }),
 			" ",
-			B("status.duplicated")
+			L("status.duplicated")
 		] }),
-		d && i && i !== "sent" && x("span", { children: B(`status.${i}`) }),
+		d && i && i !== "sent" && x("span", { children: L(`status.${i}`) }),
 		x("span", {
 			class: `delivery ${r}`,
-			title: u ? B("status.final") : o && B("status.code", { code: o }),
+			title: u ? L("status.final") : o && L("status.code", { code: o }),
 			children: [
 				x(l, { size: "small" }),
 				" ",
-				B(`status.${r}`),
+				L(`status.${r}`),
 				f && `${r === "retrying" ? "." : ":"} ${f}`,
 				u && x("span", {
 					class: "unseen",
-					children: [". ", B("status.final")]
+					children: [". ", L("status.final")]
 				})
 			]
 		}),
 		d && n && x(D, {
 			small: !0,
 			onClick: n,
-			children: B("status.resend")
+			children: L("status.resend")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var to = rt({});
-function no(e) {
-	let { row: t, model: n } = e, r = ut(to), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+var io = at({});
+function ao(e) {
+	let { row: t, model: n } = e, r = ut(io), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
 	if (!("event" in t) || t.kind === "line" && !i) return x(a, { ...e });
 	let { event: o } = t, { amendments: s, deliveries: c, channel: u } = Z(n).value, d = o.type === "message_deleted", f = !d && s.get(o.seq) || {}, p = c.get(o.seq), m = n.party(o.by)?.role === "customer" && !("external" in o && o.external), h = t.kind === "file" ? t.event : f.file, g = u !== "" && o.audience === "all", _ = [
 		"entry",
@@ -791,18 +791,18 @@ function no(e) {
 		class: _.filter(Boolean).join(" "),
 		"data-status": p?.status,
 		children: [
-			"reply_to" in o && o.reply_to !== void 0 && x(ca, {
+			"reply_to" in o && o.reply_to !== void 0 && x(da, {
 				model: n,
 				seq: o.reply_to
 			}),
 			x("div", {
 				class: "entry-row",
 				children: [
-					h ? x(ro, {
+					h ? x(so, {
 						file: h,
 						model: n,
 						isGone: f.isGone === !0
-					}) : t.kind === "line" ? x(io, {
+					}) : t.kind === "line" ? x(lo, {
 						event: o,
 						model: n,
 						amendment: f
@@ -812,66 +812,83 @@ function no(e) {
 						small: !0,
 						class: "entry-action",
 						icon: l,
-						iconLabel: B("message.reply"),
+						iconLabel: L("message.reply"),
 						onClick: () => r.onQuote?.(o.seq)
 					}),
-					r.canWrite && !u && !f.isRetracted && o.type === "message" && n.isMine(o.by) && x(oo, {
+					r.canWrite && !u && !f.isRetracted && o.type === "message" && n.isMine(o.by) && x(es, {
 						event: o,
 						model: n
 					})
 				]
 			}),
+			f.caption && x(co, { text: f.caption }),
 			x("div", {
 				class: "entry-notes",
-				children: [x(ao, {
+				children: [x(uo, {
 					event: o,
 					amendment: f
-				}), p && x(eo, {
+				}), p && x(ro, {
 					delivery: p,
 					lacksReceipts: r.lacksReceipts === !0,
-					onResend: r.canWrite ? () => $(n, "resend", o.seq) : void 0
+					onResend: r.canWrite ? () => oo(n, "resend", o.seq) : void 0
 				})]
 			})
 		]
 	});
 }
-function $(e, t, n) {
+function oo(e, t, n) {
 	let r = e.thread.outbox.find(({ frame: e }) => e.op === t && e.seq === n);
 	r && r.state !== "refused" || (r && e.withdraw(r), e.thread.post({
 		op: t,
 		seq: n
 	}));
 }
-function ro({ file: e, model: t, isGone: n }) {
-	return x(tn, {
+function so({ file: e, model: t, isGone: n }) {
+	return x(rn, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
-		author: Q(e, t),
-		whisper: N(e, t),
-		children: !n && e.mime.startsWith("audio/") && x(ua, {
+		author: $(e, t),
+		whisper: on(e, t),
+		children: !n && e.mime.startsWith("audio/") && x(to, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function io({ event: e, model: t, amendment: n }) {
+function co({ text: e }) {
+	return x("div", {
+		class: "entry-row",
+		children: x("div", {
+			class: "message theirs customer",
+			children: x("div", {
+				class: "what",
+				children: x("p", {
+					class: "text",
+					dir: "auto",
+					children: x(_, { text: e })
+				})
+			})
+		})
+	});
+}
+function lo({ event: e, model: t, amendment: n }) {
 	return x("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
 		children: [x("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? x(A, { children: [x("p", {
+			children: e.type === "attachment_pending" ? x(j, { children: [x("p", {
 				class: "author",
-				children: Q(e, t)
-			}), x(la, {
+				children: $(e, t)
+			}), x(eo, {
 				event: e,
 				failure: n.failure
 			})] }) : x("p", {
 				class: "text soft",
-				children: B("message.unsent")
+				children: L("message.unsent")
 			})
 		}), x("span", {
 			class: "at",
@@ -883,23 +900,23 @@ function io({ event: e, model: t, amendment: n }) {
 		})]
 	});
 }
-function ao({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return x(A, { children: [
+function uo({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return x(j, { children: [
 		[...t ?? []].map(([e, t]) => x("span", {
 			class: "reaction",
 			children: [x("span", {
 				class: "unseen",
-				children: [B("message.reaction"), " "]
+				children: [L("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && x("span", { children: B("message.edited") }),
-		r && x("span", { children: B("message.retracted") }),
-		e.type === "message" && e.template && x("span", { children: B("message.template", { name: v(e.template.key) }) })
+		n && x("span", { children: L("message.edited") }),
+		r && x("span", { children: L("message.retracted") }),
+		e.type === "message" && e.template && x("span", { children: L("message.template", { name: y(e.template.key) }) })
 	] });
 }
-function oo({ event: e, model: t }) {
-	let n = p(!1), r = p(0), i = st(Z(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, s = i > 0 && r.value !== a ? a - o.now() : 0;
-	return ct(() => {
+function es({ event: e, model: t }) {
+	let n = p(!1), r = p(0), i = ct(Z(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, s = i > 0 && r.value !== a ? a - o.now() : 0;
+	return O(() => {
 		let e = s > 0 ? setTimeout(() => r.value = a, s) : void 0;
 		return () => clearTimeout(e);
 	}, [a]), s <= 0 ? null : x(D, {
@@ -907,19 +924,19 @@ function oo({ event: e, model: t }) {
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			n.value && $(t, "retract", e.seq), n.value = !n.value;
+			n.value && oo(t, "retract", e.seq), n.value = !n.value;
 		},
 		onBlur: () => n.value = !1,
-		children: B(n.value ? "message.retractSure" : "message.retract")
+		children: L(n.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function so({ model: e, describe: t = en, canWrite: n, onQuote: r, ...i }) {
-	let { session: a } = e, { channel: o } = Z(e).value, s = M(() => y(() => Z(e).value.events), [e]), c = ot((e, n) => {
-		let r = oa(e, n);
+function ts({ model: e, describe: t = nn, canWrite: n, onQuote: r, ...i }) {
+	let { session: a } = e, { channel: o } = Z(e).value, s = tn(() => b(() => Z(e).value.events), [e]), c = st((e, n) => {
+		let r = Q(e, n);
 		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: l } = f(async () => o ? oi(a) : null, `${a} ${o}`), u = l.value?.capabilities != null && !l.value.receipts;
-	return x(to.Provider, {
+	}, [t]), { data: l } = f(async () => o ? J(a) : null, `${a} ${o}`), u = l.value?.capabilities != null && !l.value.receipts;
+	return x(io.Provider, {
 		value: {
 			canWrite: n,
 			onQuote: r,
@@ -929,15 +946,15 @@ function so({ model: e, describe: t = en, canWrite: n, onQuote: r, ...i }) {
 			...i,
 			model: e,
 			events: s,
-			Row: no,
+			Row: ao,
 			describe: c,
-			author: Q,
-			whisper: (e, t) => N(e.event, t),
-			original: ue
+			author: $,
+			whisper: (e, t) => on(e.event, t),
+			original: de
 		})
 	});
 }
-function co({ frame: e }) {
-	return e.template ? B("message.template", { name: v(e.template) }) : e.op === "resend" ? B("status.resend") : e.op === "retract" ? B("message.retract") : void 0;
+function ns({ frame: e }) {
+	return e.template ? L("message.template", { name: y(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
 }
-export { an as _, li as a, ni as c, sr as d, nr as f, I as g, B as h, ui as i, J as l, ir as m, co as n, ci as o, rr as p, ca as r, ei as s, so as t, ur as u, P as v };
+export { N as _, J as a, ai as c, ni as d, dr as f, L as g, cr as h, na as i, si as l, sr as m, ns as n, ta as o, or as p, da as r, ea as s, ts as t, G as u, ln as v, cn as y };

@@ -1,5 +1,5 @@
 import { B as e, En as t, Et as n, G as r, Gn as i, H as a, Jn as o, K as s, Kt as c, Ln as l, N as u, Ot as d, P as f, Pt as p, Qt as m, Rn as h, Sn as g, Un as _, V as v, W as y, Wn as b, Wt as x, Xt as S, Zt as C, an as w, bn as T, bt as ee, fn as E, gn as D, gt as O, h as te, ir as k, jn as A, mn as ne, nt as j, or as M, q as re, qt as ie, rt as ae, sn as oe, sr as N, tr as se, tt as P, u as ce, wt as le, xt as ue, z as F, zn as I } from "./shared.js";
-import { _ as de, v as et } from "./channels.js";
+import { v as de, y as et } from "./channels.js";
 // src/contacts/i18n.ts
 var L = b({
 	unnamed: "Unnamed contact",

@@ -1,8 +1,8 @@
-import { $ as e, $n as t, A as n, An as r, At as i, B as a, Bn as o, Cn as s, Ct as c, D as l, Dt as u, En as d, F as f, Fn as p, G as m, Gn as h, Gt as g, H as _, Hn as v, Ht as y, I as b, In as x, It as S, J as ee, Jn as C, Jt as w, K as T, Kt as E, L as te, Lt as ne, M as re, Mn as ie, Nn as ae, O as oe, P as se, Pn as D, Pt as ce, Q as le, Qn as O, Qt as ue, R as de, Rt as fe, Sn as k, T as pe, U as me, Un as he, Ut as ge, V as _e, Vt as et, Wn as tt, Wt as nt, X as rt, Xn as it, Xt as A, Y as at, Yn as ot, Yt as st, Z as j, Zn as ct, Zt as M, _n as lt, a as ut, an as N, ar as dt, at as ft, bn as pt, c as mt, cn as ht, cr as gt, ct as _t, d as en, dn as tn, er as P, et as nn, f as rn, fn as F, ft as an, g as on, gn as sn, gt as I, h as cn, hn as L, ht as ln, i as un, in as R, ir as z, it as dn, j as fn, jn as pn, jt as mn, k as hn, kt as gn, lt as _n, m as er, nn as B, nr as tr, nt as V, o as nr, on as rr, or as H, ot as ir, p as ar, q as or, qn as sr, qt as cr, r as lr, rn as ur, rt as U, s as dr, sn as fr, sr as W, tn as G, tr as K, tt as pr, u as mr, un as hr, ut as gr, v as _r, vt as ei, wt as ti, y as ni, yn as ri, z as ii, zn as ai, zt as oi } from "./shared.js";
-import { _ as q, a as si, c as ci, d as li, f as ui, g as di, h as fi, l as pi, m as mi, n as hi, o as gi, p as _i, r as ea, s as ta, t as na, u as ra, v as ia } from "./channels.js";
-import { a as aa, c as oa, i as sa, n as ca, o as la, r as ua, s as da, t as fa } from "./contacts.js";
+import { $ as e, $n as t, A as n, An as r, At as i, B as a, Bn as o, Cn as s, Ct as c, D as l, Dt as u, En as d, F as f, Fn as p, G as m, Gn as h, Gt as g, H as _, Hn as v, Ht as y, I as b, In as x, It as S, J as ee, Jn as C, Jt as w, K as te, Kt as T, L as ne, Lt as E, M as re, Mn as ie, Nn as ae, O as oe, P as se, Pn as D, Pt as ce, Q as le, Qn as O, Qt as ue, R as de, Rt as fe, Sn as k, T as pe, U as A, Un as me, Ut as he, V as ge, Vt as _e, Wn as et, Wt as tt, X as nt, Xn as rt, Xt as j, Y as it, Yn as at, Yt as ot, Z as M, Zn as st, Zt as N, _n as ct, a as lt, an as ut, ar as dt, at as ft, bn as pt, c as mt, cn as ht, cr as gt, ct as _t, d as en, dn as tn, er as P, et as nn, f as rn, fn as an, ft as on, g as sn, gn as cn, gt as F, h as ln, hn as I, ht as L, i as un, in as R, ir as z, it as dn, j as fn, jn as pn, jt as mn, k as hn, kt as gn, lt as _n, m as er, nn as B, nr as tr, nt as V, o as nr, on as rr, or as H, ot as ir, p as ar, q as or, qn as sr, qt as cr, r as lr, rn as ur, rt as U, s as dr, sn as fr, sr as W, tn as G, tr as K, tt as pr, u as mr, un as hr, ut as gr, v as _r, vt as ei, wt as ti, y as ni, yn as ri, z as ii, zn as ai, zt as oi } from "./shared.js";
+import { _ as si, a as ci, c as li, d as ui, f as di, g as fi, h as pi, l as mi, m as hi, n as gi, o as _i, p as ea, r as ta, s as na, t as ra, u as ia, v as q, y as aa } from "./channels.js";
+import { a as oa, c as sa, i as ca, n as la, o as ua, r as da, s as fa, t as pa } from "./contacts.js";
 // src/desk/i18n.ts
-var J = tt({
+var J = et({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -249,7 +249,7 @@ var J = tt({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => he(() => import("./desk-de.js"), [], import.meta.url) }), Y = (e) => e || J("customer.unknown"), pa = {
+}, { de: () => me(() => import("./desk-de.js"), [], import.meta.url) }), Y = (e) => e || J("customer.unknown"), ma = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -268,50 +268,50 @@ var J = tt({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, ma = [
+}, ha = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], ha = new ri("localStorage", "holdfast.desk."), ga = P(ha.get("keys") ?? {}), X = (e) => ga.value[e] ?? pa[e];
-function _a(e, t) {
-	let n = Object.keys(pa);
+], ga = new ri("localStorage", "holdfast.desk."), _a = P(ga.get("keys") ?? {}), X = (e) => _a.value[e] ?? ma[e];
+function eo(e, t) {
+	let n = Object.keys(ma);
 	if (t && n.some((n) => n !== e && X(n) === t)) return !1;
-	let { [e]: r, ...i } = ga.value;
-	return ga.value = t && t !== pa[e] ? {
+	let { [e]: r, ...i } = _a.value;
+	return _a.value = t && t !== ma[e] ? {
 		...i,
 		[e]: t
-	} : i, ha.set("keys", ga.value), !0;
+	} : i, ga.set("keys", _a.value), !0;
 }
-var eo = {
+var to = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function to({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function no({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = eo[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = to[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function no(e) {
-	let t = to(e);
+function ro(e) {
+	let t = no(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(pa).find((e) => X(e) === t);
+	let r = Object.keys(ma).find((e) => X(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function ro({ tier: e, eligible: t, idle_s: n, levels: r }) {
+function io({ tier: e, eligible: t, idle_s: n, levels: r }) {
 	if (e === 0) return J("why.preferred");
 	let i = ht(r);
 	return [
@@ -324,52 +324,52 @@ function ro({ tier: e, eligible: t, idle_s: n, levels: r }) {
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function io({ mode: e, from: t, nick: n }, r) {
-	return e ? J(`offer.${e}`, { name: t ? h(M(t)) : J("offer.colleague") }) : J(r, { name: r === "title.offer" ? Y(n) : h(Y(n)) });
+function ao({ mode: e, from: t, nick: n }, r) {
+	return e ? J(`offer.${e}`, { name: t ? h(N(t)) : J("offer.colleague") }) : J(r, { name: r === "title.offer" ? Y(n) : h(Y(n)) });
 }
-function ao({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: l = [], deadline: u, heard: d, mode: f, reasons: p, channel: m } = e, g = e.note || e.summary || e.first, _ = Date.parse(u), v = Math.max(0, Math.ceil((_ - j.value) / 1e3)), y = Y(i), b = [a && fr(a), R(o)].filter((e, t, n) => e && n.indexOf(e) === t), S = l.map(M).join(", "), ee = A("span", {
+function oo({ offer: e, rings: t, onAccept: n, onDecline: r }) {
+	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: l = [], deadline: u, heard: d, mode: f, reasons: p, channel: m } = e, g = e.note || e.summary || e.first, _ = Date.parse(u), v = Math.max(0, Math.ceil((_ - M.value) / 1e3)), y = Y(i), b = [a && fr(a), R(o)].filter((e, t, n) => e && n.indexOf(e) === t), S = l.map(N).join(", "), ee = j("span", {
 		class: "left",
-		children: [v, A("span", {
+		children: [v, j("span", {
 			class: "unseen",
 			children: [" ", J("offer.left")]
 		})]
-	}), C = A("div", {
+	}), C = j("div", {
 		class: "tide",
-		style: { "--t": (_ - j.value) / Math.max(1, _ - d) }
+		style: { "--t": (_ - M.value) / Math.max(1, _ - d) }
 	});
-	return t ? A("li", {
+	return t ? j("li", {
 		class: `offer rings ${f || p ? "explained" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			A("div", {
+			j("div", {
 				class: "row",
-				children: [A("div", {
+				children: [j("div", {
 					class: "grow",
-					children: [A("b", {
+					children: [j("b", {
 						dir: "auto",
 						children: y
-					}), A("p", {
+					}), j("p", {
 						class: "row small-text soft",
-						children: [m ? A(q, { channel: m }) : A(w, { size: "small" }), A("span", {
+						children: [m ? j(q, { channel: m }) : j(w, { size: "small" }), j("span", {
 							class: "cut",
 							children: b.join(", ")
 						})]
 					})]
 				}), ee]
 			}),
-			f && A("b", { children: io(e, "title.offer") }),
-			g && A("p", {
+			f && j("b", { children: ao(e, "title.offer") }),
+			g && j("p", {
 				class: "first",
 				dir: "auto",
 				title: g,
 				children: g
 			}),
-			c && A("p", {
+			c && j("p", {
 				class: "small-text",
 				children: J("offer.afterwards")
 			}),
-			!c && !f && (s || S) && A("p", {
+			!c && !f && (s || S) && j("p", {
 				class: "small-text soft",
 				children: [
 					s && J("offer.waits", { time: x(le(s)) }),
@@ -377,65 +377,65 @@ function ao({ offer: e, rings: t, onAccept: n, onDecline: r }) {
 					S && J("offer.before", { names: h(S) })
 				]
 			}),
-			p && !f && A("p", {
+			p && !f && j("p", {
 				class: "small-text soft why-me",
 				children: [
-					A("b", { children: J("why.title") }),
+					j("b", { children: J("why.title") }),
 					" ",
-					ro(p)
+					io(p)
 				]
 			}),
-			A("div", {
+			j("div", {
 				class: "row",
-				children: [A(V, {
+				children: [j(V, {
 					primary: !0,
 					class: "grow",
 					onClick: n,
 					children: [
 						J("offer.accept"),
 						" ",
-						A("kbd", { children: X("accept") })
+						j("kbd", { children: X("accept") })
 					]
-				}), A(V, {
+				}), j(V, {
 					onClick: r,
 					children: J("offer.decline")
 				})]
 			}),
 			C
 		]
-	}) : A("li", {
+	}) : j("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			A("b", {
+			j("b", {
 				class: "cut grow",
 				dir: "auto",
 				title: [b.join(", "), g].filter(Boolean).join("\n"),
 				children: f ? `${J(`invite.${f}`)}: ${y}` : y
 			}),
-			A(q, {
+			j(q, {
 				channel: m,
 				bare: !0
 			}),
 			ee,
-			A(V, {
+			j(V, {
 				small: !0,
 				"aria-label": J("offer.acceptWhom", { name: y }),
 				onClick: n,
 				children: J("offer.accept")
 			}),
-			A(V, {
+			j(V, {
 				bare: !0,
 				small: !0,
 				iconLabel: J("offer.declineWhom", { name: y }),
-				icon: I,
+				icon: F,
 				onClick: r
 			}),
 			C
 		]
 	});
 }
-function oo(e, t, n) {
+function so(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -465,7 +465,7 @@ function oo(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var so = {
+var co = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -495,13 +495,13 @@ var so = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, co = (e) => e.overdue !== null && Z(e);
-function lo(e, t, n) {
+}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, lo = (e) => e.overdue !== null && Z(e);
+function uo(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...so,
+				...co,
 				service: e,
 				channel: n,
 				unit: o,
@@ -512,22 +512,22 @@ function lo(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return ho(e, t.party, n);
-		case "left": return go(e, t, n);
+		case "joined": return go(e, t.party, n);
+		case "left": return _o(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: ns(e.here, t.party, { away: t.type === "away" })
+			here: rs(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return _o(e, t);
-		case "notice": return ts(e, t);
-		case "attachment_pending": return _o(e, {
+		case "message": return es(e, t);
+		case "notice": return ns(e, t);
+		case "attachment_pending": return es(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return fo(e, t.of, t.text);
-		case "message_deleted": return fo(e, t.of, "");
+		case "message_edited": return po(e, t.of, t.text);
+		case "message_deleted": return po(e, t.of, "");
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -539,7 +539,7 @@ function lo(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: rs(e.data, t.set, t.removed)
+			data: is(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -553,7 +553,7 @@ function lo(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return po(e, t, n);
+		case "assigned": return mo(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -575,9 +575,9 @@ function lo(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? uo(r, t.at) : r;
+			return t.agent === n ? fo(r, t.at) : r;
 		}
-		case "stopped": return uo(e, t.at);
+		case "stopped": return fo(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -587,24 +587,24 @@ function lo(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return mo(e, t, n);
+		case "reply_deadline_missed": return ho(e, t, n);
 		default: return t.type, e;
 	}
 }
-var uo = (e, t) => e.phase === "done" ? e : {
+var fo = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, fo = (e, t, n) => e.last && e.last.seq === t ? {
+}, po = (e, t, n) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
 		text: n
 	}
 } : e;
-function po(e, t, n) {
+function mo(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -614,10 +614,10 @@ function po(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function mo(e, t, n) {
+function ho(e, t, n) {
 	let r = {
 		...e,
-		...oo(e, t, n)
+		...so(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -626,9 +626,9 @@ function mo(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? uo(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? fo(r, t.at) : r;
 }
-function ho(e, t, n) {
+function go(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -646,17 +646,17 @@ function ho(e, t, n) {
 		here: r
 	};
 }
-function go(e, { party: t, reason: n, at: r }, i) {
+function _o(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? uo(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? fo(o, r) : o;
 }
-function _o(e, t) {
-	let n = es(e, t);
+function es(e, t) {
+	let n = ts(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -674,7 +674,7 @@ function _o(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function es(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+function ts(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
 	if (a !== void 0 && a !== "all") return e;
 	let s = e.here.get(n), c = {
 		...e,
@@ -695,14 +695,14 @@ function es(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) 
 		overdue: null
 	} : e;
 }
-function ts(e, t) {
+function ns(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : fo(e, t.attachment, t.name);
-	if (t.kind === "file") return _o(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : po(e, t.attachment, t.name);
+	if (t.kind === "file") return es(e, {
 		...t,
 		type: "message",
 		text: t.name
@@ -711,21 +711,21 @@ function ts(e, t) {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = ns(e.here, n, { nick: r });
+	let { nick: r } = t, i = rs(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function ns(e, t, n) {
+function rs(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function rs(e, t = {}, n = []) {
+function is(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -734,49 +734,49 @@ function rs(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var is = P(document.hasFocus()), as = () => {
-	is.value = document.hasFocus();
+var as = P(document.hasFocus()), os = () => {
+	as.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, as);
-document.addEventListener("visibilitychange", as);
+for (let e of ["focus", "blur"]) window.addEventListener(e, os);
+document.addEventListener("visibilitychange", os);
 // src/desk/alarm/bell.ts
-var os = 3, ss = 120, cs = [[659, 0], [880, .16]], ls = P(!1), Q = null;
-function us() {
+var ss = 3, cs = 120, ls = [[659, 0], [880, .16]], us = P(!1), Q = null;
+function ds() {
 	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
 	let { state: e } = Q;
 	Q.resume().then(() => {
-		ls.value = !1;
-	}), ls.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+		us.value = !1;
+	}), us.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function ds(e, t, n) {
+function fs(e, t, n) {
 	if (!Q) return null;
 	let r = Q.createOscillator(), i = Q.createGain();
 	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
 }
-function fs(e, t) {
-	us();
+function ps(e, t) {
+	ds();
 	let n = Q?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ss); i += os) for (let [e, a] of cs) r.push(ds(n + i + a, e, t));
+	for (let i = 0; i < Math.min(Math.max(e, 1), cs); i += ss) for (let [e, a] of ls) r.push(fs(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function ps(e) {
-	us(), ds(Q?.currentTime ?? 0, 587, e / 2);
+function ms(e) {
+	ds(), fs(Q?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var ms = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${st}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, hs = {
-	calm: ms("#0b5f74", "#fff"),
-	unread: ms("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: ms("#d23a2b", "#fff")
+var hs = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${ot}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, gs = {
+	calm: hs("#0b5f74", "#fff"),
+	unread: hs("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: hs("#d23a2b", "#fff")
 };
-function gs(e, t) {
+function _s(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== hs[e] && (n.href = hs[e]);
+	n && n.href !== gs[e] && (n.href = gs[e]);
 }
 // src/desk/alarm/tabs.ts
-var _s = class {
+var ec = class {
 	constructor(e) {
 		k(this, "isFirst", !navigator.locks), k(this, "id", d()), k(this, "looked", new Set()), k(this, "channel", void 0), k(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
@@ -800,19 +800,19 @@ var _s = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, ec = 1e4, tc = new ri("localStorage", "holdfast.desk."), nc = {
+}, tc = 1e4, nc = new ri("localStorage", "holdfast.desk."), rc = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = P(tc.get("loudness") ?? "full");
-function rc() {
+}, $ = P(nc.get("loudness") ?? "full");
+function ic() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function ic(e) {
-	let n = new _s(e.agent), r = new Map(), i = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, us, { signal: i.signal });
+function ac(e) {
+	let n = new ec(e.agent), r = new Map(), i = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ds, { signal: i.signal });
 	let a = (t) => {
-		let r = (Date.parse(t.deadline) - e.time()) / 1e3, i = n.isFirst ? fs(r, nc[$.peek()]) : () => {}, a = n.isFirst && !n.isLookedAt ? ac(t) : null;
+		let r = (Date.parse(t.deadline) - e.time()) / 1e3, i = n.isFirst ? ps(r, rc[$.peek()]) : () => {}, a = n.isFirst && !n.isLookedAt ? oc(t) : null;
 		return () => {
 			i(), a?.close();
 		};
@@ -820,16 +820,16 @@ function ic(e) {
 		let t = e.offers.value;
 		for (let e of t) r.has(e.reservation) || r.set(e.reservation, a(e));
 		for (let [e, n] of r) t.some((t) => t.reservation === e) || (n(), r.delete(e));
-	}), s = O(() => [...e.conversations.value.values()].filter((t) => !is.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = t(() => {
+	}), s = O(() => [...e.conversations.value.values()].filter((t) => !as.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = t(() => {
 		let t = s.value;
-		t > c && e.isSettled && n.isFirst && Date.now() - l > ec && (l = Date.now(), ps(nc[$.peek()])), c = t;
-	}), d = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => co(e.value)).length), f = d.peek(), p = t(() => {
-		d.value > f && e.isSettled && n.isFirst && ps(nc[$.peek()]), f = d.value;
+		t > c && e.isSettled && n.isFirst && Date.now() - l > tc && (l = Date.now(), ms(rc[$.peek()])), c = t;
+	}), d = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => lo(e.value)).length), f = d.peek(), p = t(() => {
+		d.value > f && e.isSettled && n.isFirst && ms(rc[$.peek()]), f = d.value;
 	}), m = t(() => {
 		let [t] = e.offers.value;
-		if (t) return gs("rings", io(t, "title.offer"));
+		if (t) return _s("rings", ao(t, "title.offer"));
 		let n = s.value;
-		gs(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
+		_s(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -842,10 +842,10 @@ function ic(e) {
 		i.abort(), n.stop();
 	};
 }
-function ac(e) {
+function oc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = io(e, "notify.offer");
+	let i = ao(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -857,13 +857,13 @@ function ac(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var oc = [
+var sc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function sc(e) {
+function cc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -873,62 +873,62 @@ function sc(e) {
 	};
 	return Object.hasOwn(t, e) ? J(t[e]) : e;
 }
-var cc = () => G.value?.reasons.length ? G.value.reasons : oc;
-function lc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${sc(n.reason)}` : ""}`;
-	return A("header", { children: [
-		A("span", {
+var lc = () => G.value?.reasons.length ? G.value.reasons : sc;
+function uc({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${cc(n.reason)}` : ""}`;
+	return j("header", { children: [
+		j("span", {
 			class: "own",
-			children: [A(V, {
+			children: [j(V, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": i,
 				title: J(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					rc(), e.go(i ? "not_ready" : "ready");
+					ic(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [A("span", { class: `dot ${i && a ? "on" : ""}` }), A("span", {
+				children: [j("span", { class: `dot ${i && a ? "on" : ""}` }), j("span", {
 					class: "cut",
-					children: a || !n ? A("b", { children: o }) : J("own.unsure", { state: o })
+					children: a || !n ? j("b", { children: o }) : J("own.unsure", { state: o })
 				})]
-			}), A(cn, {
+			}), j(ln, {
 				label: J("own.menu"),
 				icon: ei,
-				children: [A(V, {
+				children: [j(V, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
 					children: J("own.ready")
-				}), cc().map((t) => A(V, {
+				}), lc().map((t) => j(V, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
 						J("own.notReady"),
 						": ",
-						sc(t)
+						cc(t)
 					]
 				}, t))]
 			})]
 		}),
-		A("span", { class: "grow" }),
-		A(V, {
+		j("span", { class: "grow" }),
+		j(V, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: ne,
+			icon: E,
 			onClick: t,
-			children: [A("span", {
+			children: [j("span", {
 				class: "unseen",
 				children: J("commands.title")
-			}), A("kbd", { children: X("commands") })]
+			}), j("kbd", { children: X("commands") })]
 		})
 	] });
 }
-function uc({ desk: e }) {
+function dc({ desk: e }) {
 	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : A("div", {
+	return t !== "not_ready" || n !== "no_answer" ? null : j("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [A("p", { children: J("own.noAnswer") }), A(V, {
+		children: [j("p", { children: J("own.noAnswer") }), j(V, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
@@ -937,21 +937,21 @@ function uc({ desk: e }) {
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var dc = "agent ", fc = "queue ", pc = "step ";
-function mc(e) {
+var fc = "agent ", pc = "queue ", mc = "step ";
+function hc(e) {
 	let { value: t } = G;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: fc + e,
+		value: pc + e,
 		label: R(e),
 		group: J("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== L.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: dc + e,
+	})), r = t.agents.filter(({ agent: e }) => e !== I.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: fc + e,
 		label: t || e,
 		hint: [t && t !== e && e, n.map(R).join(", ")].filter(Boolean).join(" · "),
 		group: J("transfer.colleague")
 	})), i = (rr(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: pc + e,
+		value: mc + e,
 		label: t,
 		group: J("transfer.step")
 	}));
@@ -961,9 +961,9 @@ function mc(e) {
 		...r
 	];
 }
-var hc = "transfer";
-function gc({ one: e }) {
-	let t = C(""), n = C(""), r = e.draft("transfer"), i = C(!0), a = mc(e.facts.value.service), o = a.some(({ value: e }) => e.startsWith(pc)), s = (o) => {
+var gc = "transfer";
+function _c({ one: e }) {
+	let t = C(""), n = C(""), r = e.draft("transfer"), i = C(!0), a = hc(e.facts.value.service), o = a.some(({ value: e }) => e.startsWith(mc)), s = (o) => {
 		let s = new FormData(o), c = String(s.get("target") ?? "").trim(), l = ar(a, c) ?? a.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
 		if (a.length && !l) {
 			let e = a.map(({ label: e }) => h(e)).slice(0, 8);
@@ -974,10 +974,10 @@ function gc({ one: e }) {
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(pc) ? {
+			return e.startsWith(mc) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(dc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+			} : e.startsWith(fc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
 		}(l?.value ?? `${s.get("kind")} ${c}`, i.value);
 		e.forget("transfer"), r.value.trim() && e.model.thread.post({
 			op: "note",
@@ -987,19 +987,19 @@ function gc({ one: e }) {
 			...u
 		}), r.value = "", t.value = "", n.value = "", o.closest("[popover]")?.hidePopover();
 	};
-	return A(cn, {
-		id: hc,
+	return j(ln, {
+		id: gc,
 		label: J("transfer.go"),
 		icon: y,
 		worded: !0,
 		form: !0,
-		children: A("form", {
+		children: j("form", {
 			class: "transfer",
 			onSubmit: (e) => {
 				e.preventDefault(), s(e.currentTarget);
 			},
 			children: [
-				!G.value && A(U, {
+				!G.value && j(U, {
 					label: J("transfer.kind"),
 					name: "kind",
 					choices: [{
@@ -1010,7 +1010,7 @@ function gc({ one: e }) {
 						label: J("transfer.colleague")
 					}]
 				}),
-				A(en, {
+				j(en, {
 					name: "target",
 					label: J(o ? "transfer.toOrStep" : G.value ? "transfer.to" : "transfer.name"),
 					choices: a,
@@ -1020,22 +1020,22 @@ function gc({ one: e }) {
 					},
 					trouble: n.value
 				}),
-				ar(a, t.value)?.value.startsWith(pc) && A("label", {
+				ar(a, t.value)?.value.startsWith(mc) && j("label", {
 					class: "row",
-					children: [A("input", {
+					children: [j("input", {
 						type: "checkbox",
 						checked: i.value,
 						onChange: ({ currentTarget: e }) => i.value = e.checked
 					}), J("transfer.return")]
 				}),
-				A(U, {
+				j(U, {
 					label: J("transfer.note"),
 					name: "word",
 					lines: 2,
 					value: r.value,
 					onInput: ({ currentTarget: e }) => r.value = e.value
 				}),
-				A(V, {
+				j(V, {
 					type: "submit",
 					primary: !0,
 					children: J("transfer.go")
@@ -1045,12 +1045,12 @@ function gc({ one: e }) {
 	});
 }
 // src/desk/side/Finish.tsx
-var _c = "finish";
-function el({ one: e, hidden: t }) {
+var el = "finish";
+function tl({ one: e, hidden: t }) {
 	let { service: n, disposition: r } = e.facts.value, i = C(""), a = function(e) {
 		return (G.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: N(e)
+			label: ut(e)
 		}));
 	}(n), o = e.draft("result"), s = e.draft("finish"), c = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), l = (t) => {
 		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ar(a, n);
@@ -1070,41 +1070,41 @@ function el({ one: e, hidden: t }) {
 			...s ? { note: s } : {}
 		});
 	};
-	return A("section", {
+	return j("section", {
 		hidden: t,
-		children: [A("h2", { children: J("finish.title") }), A("form", {
-			id: _c,
+		children: [j("h2", { children: J("finish.title") }), j("form", {
+			id: el,
 			class: "conclude",
 			onSubmit: (e) => {
 				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				A(en, {
+				j(en, {
 					name: "disposition",
 					label: J("finish.result"),
 					choices: a,
 					text: o.value,
-					hint: r && N(r),
+					hint: r && ut(r),
 					onText: (e) => {
 						o.value = e, i.value = "";
 					},
 					trouble: i.value
 				}),
-				A(U, {
+				j(U, {
 					label: J("finish.note"),
 					name: "note",
 					lines: 2,
 					value: s.value,
 					onInput: ({ currentTarget: e }) => s.value = e.value
 				}),
-				A(V, {
+				j(V, {
 					type: "submit",
-					icon: an,
+					icon: on,
 					disabled: c,
 					children: [
 						c ? v("talk.sending") : J("finish.go"),
 						" ",
-						A("kbd", { children: X("finish") })
+						j("kbd", { children: X("finish") })
 					]
 				})
 			]
@@ -1112,10 +1112,10 @@ function el({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function tl(e, { consult: t, mode: n, agent: r }) {
+function nl(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: J(`colleague.${e}Whom`, { name: M(r) }),
+		label: J(`colleague.${e}Whom`, { name: N(r) }),
 		run: t
 	});
 	return [
@@ -1134,17 +1134,17 @@ function tl(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function nl({ one: e, consult: t }) {
+function rl({ one: e, consult: t }) {
 	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return A("div", {
+	return j("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": M(t.agent),
-		children: tl(e, t).map(({ name: e, label: t, run: r }) => A(V, {
+		"aria-label": N(t.agent),
+		children: nl(e, t).map(({ name: e, label: t, run: r }) => j(V, {
 			small: !0,
 			title: t,
 			disabled: n,
@@ -1153,19 +1153,19 @@ function nl({ one: e, consult: t }) {
 		}, e))
 	});
 }
-function rl({ one: e, consult: { consult: t, mode: n, target: r } }) {
+function il({ one: e, consult: { consult: t, mode: n, target: r } }) {
 	let i = ni(r);
-	return A("li", { children: [
-		A(pr, { icon: ln }),
-		A("span", {
+	return j("li", { children: [
+		j(pr, { icon: L }),
+		j("span", {
 			class: "grow cut",
 			children: i
 		}),
-		A("span", {
+		j("span", {
 			class: "small-text soft",
 			children: J(`people.invited.${n}`)
 		}),
-		Z(e.facts.value) && A(V, {
+		Z(e.facts.value) && j(V, {
 			bare: !0,
 			small: !0,
 			"aria-label": J("colleague.cancelWhom", { name: i }),
@@ -1178,62 +1178,62 @@ function rl({ one: e, consult: { consult: t, mode: n, target: r } }) {
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var il = 10;
-function al(e) {
+var al = 10;
+function ol(e) {
 	let t = G.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function ol({ desk: e }) {
-	let t = al(e);
-	return A(W, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+function sl({ desk: e }) {
+	let t = ol(e);
+	return j(W, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
 		let r = t.filter((e) => e.queue === n), i = J("pull.title", { queue: R(n) });
-		return A("section", {
+		return j("section", {
 			"aria-label": i,
-			children: [A("h2", { children: [
-				A("b", { children: i }),
+			children: [j("h2", { children: [
+				j("b", { children: i }),
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && A("span", { children: J("list.longest") })
-			] }), A("ul", { children: r.slice(0, il).map((t) => A(sl, {
+				r.length > 1 && j("span", { children: J("list.longest") })
+			] }), j("ul", { children: r.slice(0, al).map((t) => j(cl, {
 				desk: e,
 				row: t
 			}, t.session)) })]
 		}, n);
 	}) });
 }
-function sl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+function cl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
 	let o = Y(n);
-	return A("li", {
+	return j("li", {
 		class: "takeable",
-		children: [A("div", {
+		children: [j("div", {
 			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				A(ln, {}),
-				A("span", {
+				j(L, {}),
+				j("span", {
 					class: "name",
 					children: [
-						A("b", {
+						j("b", {
 							class: "cut",
 							dir: "auto",
 							children: o
 						}),
-						A(q, {
+						j(q, {
 							channel: a,
 							bare: !0
 						}),
-						i && A("span", {
+						i && j("span", {
 							class: "overdue",
 							children: J("line.overdue")
 						})
 					]
 				}),
-				A("span", {
+				j("span", {
 					class: "time",
 					children: x(le(r))
 				})
 			]
-		}), A(V, {
+		}), j(V, {
 			bare: !0,
 			small: !0,
 			"aria-label": J("pull.takeWhom", { name: o }),
@@ -1244,11 +1244,11 @@ function sl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel
 	});
 }
 // src/desk/collaboration/invitees.ts
-var cl = ({ state: e }) => e === "signed_out";
-function ll(e, { unit: t, here: n }, r) {
+var ll = ({ state: e }) => e === "signed_out";
+function ul(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !cl(e)).map(ul),
+		...a.filter((e) => !ll(e)).map(dl),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
@@ -1260,51 +1260,51 @@ function ll(e, { unit: t, here: n }, r) {
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(cl).map(ul)
+		...a.filter(ll).map(dl)
 	];
 }
-function ul(e) {
+function dl(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
 		hint: [ht(r), i.map(R).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: dl(e),
-		disabled: cl(e)
+		status: fl(e),
+		disabled: ll(e)
 	};
 }
-function dl({ state: e, load: t, capacity: n }) {
+function fl({ state: e, load: t, capacity: n }) {
 	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function fl(e) {
-	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : me(e);
+function pl(e) {
+	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : A(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var pl = ["consult", "conference"], ml = 50, hl = 3e3;
-function gl({ one: e, onClose: t }) {
-	let n = C(""), r = C(""), i = C("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = _e(fl);
+var ml = ["consult", "conference"], hl = 50, gl = 3e3;
+function _l({ one: e, onClose: t }) {
+	let n = C(""), r = C(""), i = C("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = ge(pl);
 	H(() => {
 		ur();
-		let e = setInterval(ur, hl);
+		let e = setInterval(ur, gl);
 		return () => clearInterval(e);
 	}, []);
-	let l = e.facts.value, u = rn(ll(G.value, l, L.value?.agent ?? ""), n.value).slice(0, ml), f = u.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? f[0] : void 0), g = async ({ target: n }) => {
+	let l = e.facts.value, u = rn(ul(G.value, l, I.value?.agent ?? ""), n.value).slice(0, hl), f = u.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? f[0] : void 0), g = async ({ target: n }) => {
 		let r = {
 			id: d(),
 			...n,
 			mode: i.value,
 			...a.value.trim() ? { note: a.value.trim() } : {}
 		};
-		await c(() => sn("POST /v1/sessions/{session}/consults", {
+		await c(() => cn("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
 		})) && (a.value = "", t());
 	};
-	return A(m, {
+	return j(m, {
 		title: J("invite.long"),
 		action: J("invite.go"),
 		disabled: !p || o.value,
@@ -1312,19 +1312,19 @@ function gl({ one: e, onClose: t }) {
 		onSubmit: () => p && void g(p),
 		onClose: t,
 		children: [
-			A(U, {
+			j(U, {
 				label: J("invite.find"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => n.value = e.value
 			}),
-			A("fieldset", {
+			j("fieldset", {
 				class: "options",
-				children: [A("legend", {
+				children: [j("legend", {
 					class: "unseen",
 					children: J("invite.whom")
-				}), A("div", {
+				}), j("div", {
 					class: "scrolls",
-					children: [u.map((e) => A(T, {
+					children: [u.map((e) => j(te, {
 						name: "invitee",
 						value: e.value,
 						checked: e === p,
@@ -1333,15 +1333,15 @@ function gl({ one: e, onClose: t }) {
 						status: e.status,
 						onSelect: () => r.value = e.value,
 						children: e.label
-					}, e.value)), u.length === 0 && A("p", {
+					}, e.value)), u.length === 0 && j("p", {
 						class: "soft",
 						children: pn("choose.none")
 					})]
 				})]
 			}),
-			A("fieldset", {
+			j("fieldset", {
 				class: "options",
-				children: [A("legend", { children: J("invite.mode") }), pl.map((e) => A(T, {
+				children: [j("legend", { children: J("invite.mode") }), ml.map((e) => j(te, {
 					name: "mode",
 					value: e,
 					checked: i.value === e,
@@ -1350,7 +1350,7 @@ function gl({ one: e, onClose: t }) {
 					children: J(`invite.${e}`)
 				}, e))]
 			}),
-			A(U, {
+			j(U, {
 				label: J("invite.note"),
 				lines: 2,
 				value: a.value,
@@ -1360,11 +1360,11 @@ function gl({ one: e, onClose: t }) {
 	});
 }
 // src/desk/parking/presets.ts
-var _l = 36e5, eu = 8, tu = 720 * _l;
-function nu(e) {
-	let t = new Date(e + 2 * _l - 1).setMinutes(0, 0, 0), n = (t) => {
+var eu = 36e5, tu = 8, nu = 720 * eu;
+function ru(e) {
+	let t = new Date(e + 2 * eu - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(eu, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(tu, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -1372,26 +1372,26 @@ function nu(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var ru = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var iu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function iu({ one: e }) {
+function au({ one: e }) {
 	let t = e.isPending("park");
-	return A("section", {
+	return j("section", {
 		class: "park",
 		"aria-label": J("park.go"),
-		children: [A("p", {
+		children: [j("p", {
 			class: "small-text soft",
 			children: J("park.hint")
-		}), A("div", {
+		}), j("div", {
 			class: "row",
-			children: [nu(j.value).slice(0, 2).map((n, r) => A(V, {
+			children: [ru(M.value).slice(0, 2).map((n, r) => j(V, {
 				small: !0,
 				class: "grow",
 				disabled: t,
-				"aria-label": J("park.until", { due: D(n, j.value) }),
+				"aria-label": J("park.until", { due: D(n, M.value) }),
 				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: D(n, j.value)
-			}, r)), A(V, {
+				children: D(n, M.value)
+			}, r)), j(V, {
 				small: !0,
 				icon: gr,
 				iconLabel: J("park.options"),
@@ -1400,12 +1400,12 @@ function iu({ one: e }) {
 		})]
 	});
 }
-function au({ one: e, onClose: t }) {
-	let n = K(() => s.now(), []), r = (rr(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = C(ru(n + r)), a = e.draft("park"), o = tn.value.map(({ workbin: e }) => ({
+function ou({ one: e, onClose: t }) {
+	let n = K(() => s.now(), []), r = (rr(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = C(iu(n + r)), a = e.draft("park"), o = tn.value.map(({ workbin: e }) => ({
 		value: e,
 		label: hr(e)
 	}));
-	return A(m, {
+	return j(m, {
 		title: J("park.long"),
 		action: J("park.go"),
 		onSubmit: (n) => {
@@ -1419,29 +1419,29 @@ function au({ one: e, onClose: t }) {
 		},
 		onClose: t,
 		children: [
-			A(U, {
+			j(U, {
 				label: J("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: ru(n + 6e4),
-				max: ru(n + tu),
+				min: iu(n + 6e4),
+				max: iu(n + nu),
 				value: i.value,
 				onInput: ({ currentTarget: e }) => i.value = e.value
 			}),
-			A("div", {
+			j("div", {
 				class: "row presets",
-				children: nu(n).map((e, t) => A(V, {
+				children: ru(n).map((e, t) => j(V, {
 					small: !0,
-					onClick: () => i.value = ru(e),
+					onClick: () => i.value = iu(e),
 					children: D(e, n)
 				}, t))
 			}),
-			o.length > 0 && A(U, {
+			o.length > 0 && j(U, {
 				label: J("park.workbin"),
 				name: "workbin",
 				choices: o
 			}),
-			A(U, {
+			j(U, {
 				label: J("park.onDue"),
 				name: "on_due",
 				choices: [{
@@ -1452,7 +1452,7 @@ function au({ one: e, onClose: t }) {
 					label: J("park.close")
 				}]
 			}),
-			A(U, {
+			j(U, {
 				label: J("park.note"),
 				lines: 2,
 				value: a.value,
@@ -1462,11 +1462,11 @@ function au({ one: e, onClose: t }) {
 	});
 }
 // src/desk/parking/Thread.tsx
-var ou = 5;
-async function su(e, t) {
+var su = 5;
+async function cu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < ou && (i === 0 || r); i += 1) {
-		let i = await F("GET /v1/threads/{thread}", {
+	for (let i = 0; i < su && (i === 0 || r); i += 1) {
+		let i = await an("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1478,15 +1478,15 @@ async function su(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function cu({ one: e, thread: t }) {
-	let { data: n } = _(() => su(t, e.session), e.session);
-	return n.value?.length ? A("nav", {
+function lu({ one: e, thread: t }) {
+	let { data: n } = _(() => cu(t, e.session), e.session);
+	return n.value?.length ? j("nav", {
 		class: "thread row",
 		"aria-label": J("thread.title"),
-		children: [A("span", {
+		children: [j("span", {
 			class: "small-text soft",
 			children: J("thread.title")
-		}), n.value.map((t) => A(V, {
+		}), n.value.map((t) => j(V, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
@@ -1500,51 +1500,51 @@ function cu({ one: e, thread: t }) {
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function lu({ desk: e, one: t, name: n, onFinish: r }) {
+function uu({ desk: e, one: t, name: n, onFinish: r }) {
 	let { phase: i } = t.facts.value;
-	return i === "taking" ? A("p", {
+	return i === "taking" ? j("p", {
 		class: "done",
 		children: J("done.taking", { name: h(n) })
-	}) : i === "wrap-up" ? A("div", {
+	}) : i === "wrap-up" ? j("div", {
 		class: "done row",
-		children: [A("span", {
+		children: [j("span", {
 			class: "grow",
 			children: J("done.file")
-		}), A(V, {
+		}), j(V, {
 			primary: !0,
 			class: "fold",
 			onClick: r,
 			children: J("finish.go")
 		})]
-	}) : A(uu, {
+	}) : j(du, {
 		desk: e,
 		one: t
 	});
 }
-function uu({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? J("done.as", { result: h(N(r)) }) : J("done.done"), c = z(null);
+function du({ desk: e, one: { session: t, facts: n } }) {
+	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? J("done.as", { result: h(ut(r)) }) : J("done.done"), c = z(null);
 	H(() => {
 		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
 	}, []);
 	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return A("div", {
+	return j("div", {
 		ref: c,
 		class: "done row",
 		children: [
-			A("span", {
+			j("span", {
 				class: "grow",
 				children: i ? J("done.parked", { due: D(i.due) }) : o ? J("workbin.wrote", { name: h(Y(a)) }) : s
 			}),
-			l && A(V, {
+			l && j(V, {
 				primary: !0,
 				onClick: () => e.choose(l.session),
 				children: J("done.next", { name: h(Y(l.facts.value.nick)) })
 			}),
-			A(V, {
+			j(V, {
 				onClick: () => e.close(t),
 				children: J("done.close")
 			}),
-			(i || o) && A(V, {
+			(i || o) && j(V, {
 				disabled: e.pulling.value.has(t),
 				onClick: () => void e.pull(t),
 				children: J("workbin.resume")
@@ -1553,7 +1553,7 @@ function uu({ desk: e, one: { session: t, facts: n } }) {
 	});
 }
 // src/desk/sheet/describe.ts
-var du = (e, t) => {
+var fu = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
@@ -1561,24 +1561,24 @@ var du = (e, t) => {
 		case "back":
 		case "stopped": return null;
 		case "joined": return e.party.role === "customer" ? null : _r(e, t);
-		case "concluded": return e.agent === L.value?.agent ? null : _r(e, t);
+		case "concluded": return e.agent === I.value?.agent ? null : _r(e, t);
 		case "disposition": return _r({
 			...e,
-			code: N(e.code)
+			code: ut(e.code)
 		}, t);
 		default: return _r(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function fu({ one: e, isServing: t }) {
-	return A(cn, {
+function pu({ one: e, isServing: t }) {
+	return j(ln, {
 		label: J("more.title"),
 		icon: gn,
-		children: [t && A(V, {
+		children: [t && j(V, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
 			children: J("more.close")
-		}), A(V, {
+		}), j(V, {
 			bare: !0,
 			onClick: () => e.leave(),
 			children: J(t ? "more.leave" : "more.leaveCoaching")
@@ -1586,70 +1586,70 @@ function fu({ one: e, isServing: t }) {
 	});
 }
 // src/desk/sheet/Past.tsx
-function pu({ one: e, past: t }) {
-	return A(W, { children: [A("p", {
+function mu({ one: e, past: t }) {
+	return j(W, { children: [j("p", {
 		class: "notice quiet",
-		children: [A("span", {
+		children: [j("span", {
 			class: "grow",
 			children: J("past.title", {
 				service: fr(t.service),
 				day: ae(t.started)
 			})
-		}), A(V, {
+		}), j(V, {
 			small: !0,
 			onClick: () => e.past.value = null,
 			children: J("past.back")
 		})]
-	}), A(mu, {
+	}), j(hu, {
 		session: t.session,
 		through: e.session
 	}, t.session)] });
 }
-function mu({ session: e, through: t }) {
+function hu({ session: e, through: t }) {
 	let n = C(null), r = C("");
-	return H(() => (lr(e, t).then((e) => n.value = e, (e) => r.value = e instanceof pt ? me(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? A(na, {
+	return H(() => (lr(e, t).then((e) => n.value = e, (e) => r.value = e instanceof pt ? A(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? j(ra, {
 		model: n.value,
-		describe: du
-	}) : A("p", {
+		describe: fu
+	}) : j("p", {
 		class: "roll waits",
 		role: "status",
 		children: r.value || J("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var hu = (e) => JSON.parse(e);
-function gu({ name: e }) {
-	return A("p", {
+var gu = (e) => JSON.parse(e);
+function _u({ name: e }) {
+	return j("p", {
 		class: "row grow",
-		children: [A(ti, {}), A("span", {
+		children: [j(ti, {}), j("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function _u({ file: e }) {
-	return e.value ? A("div", {
+function ed({ file: e }) {
+	return e.value ? j("div", {
 		class: "row attached",
-		children: [A(gu, { name: hu(e.value)[1] }), A(V, {
+		children: [j(_u, { name: gu(e.value)[1] }), j(V, {
 			bare: !0,
 			small: !0,
 			iconLabel: J("responses.noFile"),
-			icon: I,
+			icon: F,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var ed = {
+var td = {
 	choices: 5,
 	letters: 24
 };
-function td(e, t) {
+function nd(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= ed.choices && n.every((e) => e.length <= ed.letters) ? "quick_replies" : "list",
+		type: n.length <= td.choices && n.every((e) => e.length <= td.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1657,11 +1657,11 @@ function td(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function nd({ shown: e, lines: t, isOpen: n }) {
-	let r = td(e.value, t.value);
-	return !r && !n.value ? null : A("div", {
+function rd({ shown: e, lines: t, isOpen: n }) {
+	let r = nd(e.value, t.value);
+	return !r && !n.value ? null : j("div", {
 		class: "beside",
-		children: [e.value && r ? A(re, { content: r }) : A("textarea", {
+		children: [e.value && r ? j(re, { content: r }) : j("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
@@ -1675,11 +1675,11 @@ function nd({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), A(V, {
+		}), j(V, {
 			bare: !0,
 			small: !0,
 			iconLabel: J("choices.drop"),
-			icon: I,
+			icon: F,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1687,21 +1687,21 @@ function nd({ shown: e, lines: t, isOpen: n }) {
 	});
 }
 // src/desk/responses/Responses.tsx
-var rd = "responses";
-function id({ finder: e, customer: t, channel: n, onTake: r }) {
+var id = "responses";
+function ad({ finder: e, customer: t, channel: n, onTake: r }) {
 	let i = z(null), a = e.found.value, o = e.at.value;
 	if (H(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
 	let s = a[o];
-	return A("div", {
+	return j("div", {
 		class: "responses",
-		children: [A("div", {
-			id: rd,
+		children: [j("div", {
+			id,
 			ref: i,
 			role: "listbox",
 			"aria-label": J("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => A("div", {
-				id: `${rd}-${n}`,
+			children: [a.map((t, n) => j("div", {
+				id: `${id}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
@@ -1709,65 +1709,65 @@ function id({ finder: e, customer: t, channel: n, onTake: r }) {
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: r,
-				children: [A("b", {
+				children: [j("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), A("span", {
+				}), j("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && A("p", {
+			}, t.name)), !a.length && j("p", {
 				class: "soft",
 				children: J("responses.none")
 			})]
-		}), s && A(ad, {
+		}), s && j(od, {
 			one: s,
 			customer: t,
 			channel: n
 		})]
 	});
 }
-function ad({ one: { text: t, content: n, file: r }, customer: i, channel: a }) {
-	let o = a?.capabilities && di(t, n, a.capabilities);
-	return A("div", {
+function od({ one: { text: t, content: n, file: r }, customer: i, channel: a }) {
+	let o = a?.capabilities && si(t, n, a.capabilities);
+	return j("div", {
 		class: "preview",
 		children: [
-			A("p", {
+			j("p", {
 				class: "small-text soft",
 				children: J("responses.seen", { name: i })
 			}),
-			!o && A("div", {
+			!o && j("div", {
 				class: "message mine last",
-				children: A("div", {
+				children: j("div", {
 					class: "what",
 					children: [
-						A(se, {
+						j(se, {
 							text: n ? e(t, n) : t,
 							markdown: !a
 						}),
-						n && A(re, { content: n }),
-						r && A(gu, { name: r })
+						n && j(re, { content: n }),
+						r && j(_u, { name: r })
 					]
 				})
 			}),
-			a && A(mi, {
+			a && j(pi, {
 				channel: a,
 				text: t,
 				content: n,
 				hasFile: !!r
 			}),
-			A("p", {
+			j("p", {
 				class: "small-text soft how",
 				children: [
-					A("kbd", { children: "↑" }),
+					j("kbd", { children: "↑" }),
 					" ",
-					A("kbd", { children: "↓" }),
+					j("kbd", { children: "↓" }),
 					" ",
 					J("commands.choose"),
 					" ",
-					A("kbd", { children: "Enter" }),
+					j("kbd", { children: "Enter" }),
 					" ",
 					J("responses.take")
 				]
@@ -1776,7 +1776,7 @@ function ad({ one: { text: t, content: n, file: r }, customer: i, channel: a }) 
 	});
 }
 // src/desk/responses/finder.ts
-var od = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), cd = class {
+var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ld = class {
 	constructor(e) {
 		k(this, "found", P(null)), k(this, "at", P(0)), k(this, "session", void 0), k(this, "typed", null), k(this, "answer", Promise.resolve()), this.session = e;
 	}
@@ -1791,7 +1791,7 @@ var od = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await F("GET /v1/responses", { query: {
+		let { responses: t } = await an("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1799,20 +1799,20 @@ var od = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sd = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function ld(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = K(() => new cd(e), [e]), o = i ? od(t.value) : null;
+function ud(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = K(() => new ld(e), [e]), o = i ? sd(t.value) : null;
 	return H(() => a.look(o), [a, o]), K(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(od(t.peek()));
+			e = !0, a.look(sd(t.peek()));
 			let i = await a.take();
-			i && (t.value = sd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = cd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || od(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || sd(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
@@ -1832,42 +1832,42 @@ function ld(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function ud({ desk: t, one: n, name: r, channel: i }) {
+function dd({ desk: t, one: n, name: r, channel: i }) {
 	let { audience: a } = n.facts.value, o = a !== "all", s = o ? "staff" : n.to.value, c = s === "staff", l = h(r), d = C(!1), f = n.draft(s), [p, m, g] = [
 		n.draft("content"),
 		n.draft("choices"),
 		n.draft("file")
-	], { finder: _, take: y, onKey: b } = ld(n.session, {
+	], { finder: _, take: y, onKey: b } = ud(n.session, {
 		text: f,
 		shown: p,
 		file: g,
 		isOn: !c
-	}), x = _.found.value, S = n.draft("quote"), ee = si(i), w = c ? null : ee, T = i?.templates.length && !c ? () => n.dialog.value = "template" : void 0, E = c ? void 0 : td(p.value, m.value), ne = n.canPark && !c && !w, re = z(!1), ie = () => {
+	}), x = _.found.value, S = n.draft("quote"), ee = _i(i), w = c ? null : ee, te = i?.templates.length && !c ? () => n.dialog.value = "template" : void 0, T = c ? void 0 : nd(p.value, m.value), E = n.canPark && !c && !w, re = z(!1), ie = () => {
 		re.current = !0, document.querySelector("#write")?.form?.requestSubmit(), re.current = !1;
 	};
 	return dt(() => {
 		o && (n.to.value = n.draft("staff").value ? "staff" : "all");
-	}, [o, f.value]), A("div", {
+	}, [o, f.value]), j("div", {
 		class: "writes",
 		children: [
-			w && A(ui, {
+			w && j(ea, {
 				obstacle: w,
-				onTemplate: T
+				onTemplate: te
 			}),
-			x && A(id, {
+			x && j(ad, {
 				finder: _,
 				customer: l,
 				channel: i,
 				onTake: () => void y()
 			}),
-			A(te, {
+			j(ne, {
 				id: "write",
 				class: c ? "whispers" : "",
 				draft: f,
-				onKey: (e) => b(e) ? !0 : w && de(e) ? (e.preventDefault(), !0) : !ne || e.isComposing || no(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), ie(), !0),
+				onKey: (e) => b(e) ? !0 : w && de(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ro(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), ie(), !0),
 				list: x?.length ? {
-					id: rd,
-					row: `${rd}-${_.at.value}`
+					id,
+					row: `${id}-${_.at.value}`
 				} : void 0,
 				disabled: w === "optedOut",
 				focus: t.wantsToWrite,
@@ -1877,12 +1877,12 @@ function ud({ desk: t, one: n, name: r, channel: i }) {
 					let r = S.value && !c ? { reply_to: Number(S.value) } : {}, i = n.model.send(function(t, n) {
 						return !n || !["quick_replies", "list"].includes(n.type) || e(t, n) !== t ? t : `${t}
 ${nn(n.items.map(({ title: e = "" }) => e))}`;
-					}(t, E), {
+					}(t, T), {
 						audience: s,
 						...r,
-						...E ? { content: E } : {}
+						...T ? { content: T } : {}
 					});
-					c || (g.value && n.model.files?.addFromResponse(...hu(g.value)), re.current && n.parkAfter(i), S.value = "", g.value = "", p.value = "", m.value = "", d.value = !1);
+					c || (g.value && n.model.files?.addFromResponse(...gu(g.value)), re.current && n.parkAfter(i), S.value = "", g.value = "", p.value = "", m.value = "", d.value = !1);
 				},
 				onTyping: (e) => {
 					c || t.socket.send({
@@ -1891,22 +1891,22 @@ ${nn(n.items.map(({ title: e = "" }) => e))}`;
 						on: e
 					});
 				},
-				before: A(W, { children: [A("div", {
+				before: j(W, { children: [j("div", {
 					class: "row",
 					children: [
-						A("fieldset", {
+						j("fieldset", {
 							class: "switch",
 							children: [
-								A("legend", {
+								j("legend", {
 									class: "unseen",
 									children: J("write.to")
 								}),
-								!o && A(dd, {
+								!o && j(fd, {
 									one: n,
 									to: "all",
 									label: J("write.toCustomer", { name: l })
 								}),
-								A(dd, {
+								j(fd, {
 									one: n,
 									to: "staff",
 									label: J("write.toColleagues"),
@@ -1914,51 +1914,51 @@ ${nn(n.items.map(({ title: e = "" }) => e))}`;
 								})
 							]
 						}),
-						A("span", { class: "grow" }),
-						c && A("span", {
+						j("span", { class: "grow" }),
+						c && j("span", {
 							class: "small-text soft cut",
 							children: J("write.unseen", { name: l })
 						})
 					]
-				}), S.value && !c && A("div", {
+				}), S.value && !c && j("div", {
 					class: "row quoting",
-					children: [A(ea, {
+					children: [j(ta, {
 						model: n.model,
 						seq: Number(S.value)
-					}), A(V, {
+					}), j(V, {
 						bare: !0,
 						small: !0,
-						icon: I,
+						icon: F,
 						iconLabel: fi("quote.drop"),
 						onClick: () => S.value = ""
 					})]
 				})] }),
-				after: A(W, { children: [
-					!c && A(nd, {
+				after: j(W, { children: [
+					!c && j(rd, {
 						shown: p,
 						lines: m,
 						isOpen: d
 					}),
-					!c && A(_u, { file: g }),
-					i && !c && !w && A(W, { children: [A(mi, {
+					!c && j(ed, { file: g }),
+					i && !c && !w && j(W, { children: [j(pi, {
 						channel: i,
 						text: f.value,
-						content: E,
+						content: T,
 						hasFile: g.value !== ""
-					}), A(_i, {
+					}), j(hi, {
 						channel: i,
 						text: f.value,
-						content: E
+						content: T
 					})] }),
-					A("div", {
+					j("div", {
 						class: "row",
 						children: [
-							!w && A(hn, {
+							!w && j(hn, {
 								model: n.model,
 								audience: s,
 								low: !0
 							}),
-							!c && w !== "optedOut" && A(W, { children: [A(V, {
+							!c && w !== "optedOut" && j(W, { children: [j(V, {
 								bare: !0,
 								small: !0,
 								icon: oi,
@@ -1966,7 +1966,7 @@ ${nn(n.items.map(({ title: e = "" }) => e))}`;
 									x || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
 								children: J("responses.open")
-							}), A(V, {
+							}), j(V, {
 								bare: !0,
 								small: !0,
 								iconLabel: J("choices.open"),
@@ -1974,29 +1974,29 @@ ${nn(n.items.map(({ title: e = "" }) => e))}`;
 								"aria-pressed": d.value,
 								onClick: () => d.value = !d.value
 							})] }),
-							T && !w && A(V, {
+							te && !w && j(V, {
 								bare: !0,
 								small: !0,
 								icon: ti,
 								iconLabel: fi("template.title"),
-								onClick: T
+								onClick: te
 							}),
-							A("span", {
+							j("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !o && !ne && !w && J(c ? "write.back" : "write.how", { key: X("whisper") })
+								children: !o && !E && !w && J(c ? "write.back" : "write.how", { key: X("whisper") })
 							}),
-							ne && A(V, {
+							E && j(V, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
 								title: X("sendAndPark"),
 								onClick: ie,
-								children: A("span", {
+								children: j("span", {
 									class: "cut",
 									children: J("park.send")
 								})
 							}),
-							A(V, {
+							j(V, {
 								type: "submit",
 								primary: !0,
 								small: !0,
@@ -2005,14 +2005,14 @@ ${nn(n.items.map(({ title: e = "" }) => e))}`;
 								children: [
 									c ? J("write.whisper") : v("write.send"),
 									" ",
-									A(fe, { mirror: !0 })
+									j(fe, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			i && n.dialog.value === "template" && A(li, {
+			i && n.dialog.value === "template" && j(di, {
 				templates: i.templates,
 				onSend: (e) => n.model.thread.post({
 					op: "send",
@@ -2023,24 +2023,24 @@ ${nn(n.items.map(({ title: e = "" }) => e))}`;
 		]
 	});
 }
-function dd({ one: e, to: t, label: n, isOnly: r }) {
-	return A("label", { children: [
-		A("input", {
+function fd({ one: e, to: t, label: n, isOnly: r }) {
+	return j("label", { children: [
+		j("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && A(c, { size: "small" }),
-		A("span", {
+		t === "staff" && j(c, { size: "small" }),
+		j("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var fd = {
+var pd = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2051,139 +2051,139 @@ var fd = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, pd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? fl(e) : me(e);
-function md(e) {
-	let t = fd[e.frame.op];
-	return hi(e) ?? (t ? J(t) : e.frame.op);
+}, md = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? pl(e) : A(e);
+function hd(e) {
+	let t = pd[e.frame.op];
+	return gi(e) ?? (t ? J(t) : e.frame.op);
 }
-var hd = "conversation-tags";
-function gd({ desk: e, one: t, onList: n, onPerson: r }) {
-	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: u, thread: d, audience: f } = t.facts.value, p = gi(i), m = c === "open" && f === "all", h = (e) => {
+var gd = "conversation-tags";
+function _d({ desk: e, one: t, onList: n, onPerson: r }) {
+	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: u, thread: d, audience: f } = t.facts.value, p = na(i), m = c === "open" && f === "all", h = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
 	}, g = Y(a), _ = Z(t.facts.value), v = () => t.dialog.value = null, y = e.order.value.waiting.length, b = [o && fr(o), s && R(s)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return A("section", {
+	return j("section", {
 		class: "sheet",
 		"aria-label": J("sheet.title", { name: g }),
 		children: [
-			A("header", { children: [
-				n && A(V, {
+			j("header", { children: [
+				n && j(V, {
 					bare: !0,
 					small: !0,
 					class: "back",
 					"aria-label": J("sheet.back", { count: y }),
 					onClick: n,
 					children: [
-						A(S, { class: "back-arrow" }),
+						j(S, { class: "back-arrow" }),
 						" ",
 						y || ""
 					]
 				}),
-				A("h2", {
+				j("h2", {
 					class: "cut",
 					dir: "auto",
 					children: g
 				}),
-				A(q, { channel: t.facts.value.channel }),
-				A("span", {
+				j(q, { channel: t.facts.value.channel }),
+				j("span", {
 					class: "soft cut grow",
 					children: b.join(", ")
 				}),
-				_ && B() && A(V, {
+				_ && B() && j(V, {
 					bare: !0,
 					small: !0,
 					icon: dn,
 					title: J("invite.long"),
 					onClick: () => t.dialog.value = "invite",
-					children: A("span", {
+					children: j("span", {
 						class: "word extra",
 						children: J("invite.go")
 					})
 				}),
-				_ && A(gc, { one: t }),
-				t.canPark && A(V, {
+				_ && j(_c, { one: t }),
+				t.canPark && j(V, {
 					bare: !0,
 					small: !0,
-					icon: ge,
+					icon: he,
 					title: J("park.long"),
 					onClick: () => t.dialog.value = "park",
-					children: A("span", {
+					children: j("span", {
 						class: "word extra",
 						children: J("park.go")
 					})
 				}),
-				c === "open" && u && A(V, {
+				c === "open" && u && j(V, {
 					small: !0,
 					onClick: () => t.leave(),
 					children: J(`colleague.leave.${u}`)
 				}),
-				c === "open" && !u && A(fu, {
+				c === "open" && !u && j(pu, {
 					one: t,
 					isServing: _
 				}),
-				A(V, {
+				j(V, {
 					small: !0,
 					class: "fold",
-					icon: nt,
+					icon: tt,
 					onClick: r,
 					children: J("person.title")
 				})
 			] }),
-			A(_d, { one: t }),
-			d && A(cu, {
+			j(ef, { one: t }),
+			d && j(lu, {
 				one: t,
 				thread: d
 			}),
-			t.past.value ? A(pu, {
+			t.past.value ? j(mu, {
 				one: t,
 				past: t.past.value
-			}) : A(na, {
+			}) : j(ra, {
 				model: i,
-				describe: du,
+				describe: fu,
 				canWrite: m,
 				onQuote: m && p?.capabilities?.quotes ? h : void 0,
 				unread: t.fresh.value,
 				children: [
-					A(pe, { model: i }),
-					A(l, {
+					j(pe, { model: i }),
+					j(l, {
 						model: i,
-						explain: pd,
-						describeWrite: md,
+						explain: md,
+						describeWrite: hd,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => A(tf, {
+						actions: (e) => j(nf, {
 							one: t,
 							entry: e
 						})
 					}),
-					A(oe, { model: i })
+					j(oe, { model: i })
 				]
 			}),
-			A(nf, { one: t }),
-			c === "open" ? A(ud, {
+			j(rf, { one: t }),
+			c === "open" ? j(dd, {
 				desk: e,
 				one: t,
 				name: g,
 				channel: p
-			}) : A(lu, {
+			}) : j(uu, {
 				desk: e,
 				one: t,
 				name: g,
 				onFinish: r
 			}),
-			_ && t.dialog.value === "invite" && A(gl, {
+			_ && t.dialog.value === "invite" && j(_l, {
 				one: t,
 				onClose: v
 			}),
-			_ && t.dialog.value === "park" && A(au, {
+			_ && t.dialog.value === "park" && j(ou, {
 				one: t,
 				onClose: v
 			})
 		]
 	});
 }
-function _d({ one: e }) {
+function ef({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return A(mr, {
-		id: hd,
+	return j(mr, {
+		id: gd,
 		label: J("tags.title"),
 		addLabel: J("tags.add"),
 		tags: t,
@@ -2194,47 +2194,47 @@ function _d({ one: e }) {
 		}) : void 0
 	});
 }
-var ef = [
+var tf = [
 	410,
 	413,
 	422
 ];
-function tf({ one: e, entry: t }) {
+function nf({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !ef.includes(a?.status ?? 0) ? A(V, {
+	return i.op === "send" ? n === "refused" && !tf.includes(a?.status ?? 0) ? j(V, {
 		small: !0,
 		onClick: () => e.model.resend(t),
 		children: J("pending.again")
-	}) : n !== "sending" || r ? null : A(V, {
+	}) : n !== "sending" || r ? null : j(V, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
 		children: J("pending.back")
 	}) : null;
 }
-function nf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - j.value) / 1e3) : 0;
-	return at.value ? n === "open" ? co(e.facts.value) ? A("p", {
+function rf({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - M.value) / 1e3) : 0;
+	return it.value ? n === "open" ? lo(e.facts.value) ? j("p", {
 		class: "notice overdue",
-		children: [A(cr, {}), J("sheet.overdue", { name: h(Y(o)) })]
-	}) : t ? A("p", {
+		children: [j(cr, {}), J("sheet.overdue", { name: h(Y(o)) })]
+	}) : t ? j("p", {
 		class: "notice",
 		children: J("sheet.closes", { time: x(s) })
-	}) : r.get(a)?.away ? A("p", {
+	}) : r.get(a)?.away ? j("p", {
 		class: "notice quiet",
-		children: [A(c, {}), J("sheet.away", { name: h(Y(o)) })]
-	}) : null : null : A("p", {
+		children: [j(c, {}), J("sheet.away", { name: h(Y(o)) })]
+	}) : null : null : j("p", {
 		class: "notice",
 		role: "status",
-		children: [A(i, {}), A("span", { children: [
-			A("b", { children: J("lost.since", { time: ie(ee.value) }) }),
+		children: [j(i, {}), j("span", { children: [
+			j("b", { children: J("lost.since", { time: ie(ee.value) }) }),
 			" ",
 			J("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function rf(e) {
+function af(e) {
 	let { value: t } = e.facts, n = Z(t) && B(), r = (t.phase === "open" || t.phase === "wrap-up") && ue(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
@@ -2245,17 +2245,17 @@ function rf(e) {
 		},
 		e.canPark && {
 			label: J("park.long"),
-			icon: ge,
+			icon: he,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
 			label: J("tags.add"),
-			icon: et,
+			icon: _e,
 			key: "tag",
-			run: () => on("conversation-tags")
+			run: () => sn("conversation-tags")
 		},
-		...i.flatMap((t) => tl(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => nl(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
 			icon: mn
@@ -2265,38 +2265,38 @@ function rf(e) {
 		group: "here"
 	}));
 }
-function af(e) {
+function of(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
 		label: J(t, { name: Y(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", ge)), ...al(e).map(n("pull.takeWhom", ln))];
+	return [...t.map(n("workbin.resumeWhom", he)), ...ol(e).map(n("pull.takeWhom", L))];
 }
 // src/desk/commands/commands.ts
-var of = () => document.getElementById("write")?.focus();
-function sf(e, t) {
+var sf = () => document.getElementById("write")?.focus();
+function cf(e, t) {
 	return [
-		...cf(e, t),
 		...lf(e, t),
-		...uf(e),
+		...uf(e, t),
+		...df(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !B() || pi(G.value?.channels, t).length === 0 ? [] : [{
+			return !B() || ia(G.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
 				label: fi("new.title"),
 				icon: _n,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...af(e)
+		...of(e)
 	];
 }
-function cf(e, t) {
+function lf(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
 	let { phase: r } = n.facts.value, i = Z(n.facts.value);
@@ -2306,7 +2306,7 @@ function cf(e, t) {
 			label: J("transfer.long"),
 			icon: y,
 			key: "transfer",
-			run: () => on("transfer")
+			run: () => sn("transfer")
 		},
 		i && {
 			group: "here",
@@ -2315,25 +2315,25 @@ function cf(e, t) {
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), of();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), sf();
 			}(e)
 		},
 		(i || r === "wrap-up") && {
 			group: "here",
 			label: J("finish.long"),
-			icon: an,
+			icon: on,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${_c} [name="disposition"]`), n = document.getElementById(_c)?.contains(document.activeElement);
-				n ? document.querySelector(`#${_c}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${el} [name="disposition"]`), n = document.getElementById(el)?.contains(document.activeElement);
+				n ? document.querySelector(`#${el}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...rf(n),
+		...af(n),
 		i && {
 			group: "here",
 			label: J("more.close"),
-			icon: I,
+			icon: F,
 			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
@@ -2345,56 +2345,56 @@ function cf(e, t) {
 		{
 			group: "here",
 			label: J("person.long"),
-			icon: nt,
+			icon: tt,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
 			label: J("done.close"),
-			icon: I,
+			icon: F,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function lf(e, t) {
+function uf(e, t) {
 	let [n] = e.offers.value, r = Y(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
 			label: J("offer.acceptWhom", { name: r }),
-			icon: an,
+			icon: on,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
 			label: J("offer.declineWhom", { name: r }),
-			icon: I,
+			icon: F,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
 			label: J("own.toggle"),
-			icon: ln,
+			icon: L,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...cc().map((t) => ({
+		...lc().map((t) => ({
 			group: "self",
-			label: `${J("own.notReady")}: ${sc(t)}`,
-			icon: ln,
+			label: `${J("own.notReady")}: ${cc(t)}`,
+			icon: L,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(nc).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(rc).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
 			label: J(`sound.${e}`),
 			icon: ir,
 			run: () => function(e) {
-				$.value = e, tc.set("loudness", e), ps(nc[e]);
+				$.value = e, nc.set("loudness", e), ms(rc[e]);
 			}(e)
 		})),
 		{
@@ -2408,11 +2408,11 @@ function lf(e, t) {
 			group: "self",
 			label: J("own.signOut"),
 			icon: fe,
-			run: () => void lt()
+			run: () => void ct()
 		}
 	].filter((e) => e !== !1);
 }
-function uf(e) {
+function df(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2443,21 +2443,21 @@ function uf(e) {
 		...n
 	];
 }
-function df({ name: e, nth: t }, n, r) {
+function ff({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: of,
-		part: ff
+		write: sf,
+		part: pf
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = sf(n, r).find(({ key: t }) => t === e);
+	let a = cf(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function ff() {
+function pf() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2467,7 +2467,7 @@ function ff() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var pf = {
+var mf = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2487,10 +2487,10 @@ var pf = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function mf(e) {
+function hf(e) {
 	return e === "park" || e === "sendAndPark" ? G.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? ue().length > 0 : e !== "invite" || B();
 }
-function hf({ onClose: e }) {
+function gf({ onClose: e }) {
 	let t = C(null), n = C(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
@@ -2500,37 +2500,37 @@ function hf({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : to(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && _a(r, i) ? "" : J(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : no(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		n.value = a && eo(r, i) ? "" : J(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return A(or, {
+	return j(or, {
 		label: J("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			A("h2", { children: J("keys.title") }),
-			A("dl", { children: Object.keys(pa).filter(mf).map((e) => A("div", { children: [A("dt", { children: J(pf[e]) }), A("dd", { children: ma.includes(e) ? A("kbd", { children: X(e) }) : A("button", {
+			j("h2", { children: J("keys.title") }),
+			j("dl", { children: Object.keys(ma).filter(hf).map((e) => j("div", { children: [j("dt", { children: J(mf[e]) }), j("dd", { children: ha.includes(e) ? j("kbd", { children: X(e) }) : j("button", {
 				type: "button",
 				"aria-label": J("keys.change", {
-					command: J(pf[e]),
+					command: J(mf[e]),
 					key: X(e)
 				}),
 				onClick: () => t.value = e,
 				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: A("kbd", { children: t.value === e ? J("keys.press") : X(e) })
+				children: j("kbd", { children: t.value === e ? J("keys.press") : X(e) })
 			}) })] }, e)) }),
-			A("p", {
+			j("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			A("div", {
+			j("div", {
 				class: "row",
-				children: [A("span", {
+				children: [j("span", {
 					class: "grow small-text soft",
 					children: J("keys.how")
-				}), A(V, {
+				}), j(V, {
 					onClick: e,
 					children: J("keys.close")
 				})]
@@ -2539,45 +2539,45 @@ function hf({ onClose: e }) {
 	});
 }
 // src/desk/commands/Palette.tsx
-var gf = [
+var _f = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], _f = {
+], ep = {
 	all: 8,
 	found: 12
 };
-function ep(e, t) {
+function tp(e, t) {
 	let n = er(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
 		let t = er(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function tp({ all: e, customer: t, onContact: n, onClose: r }) {
-	let i = C(""), a = C(0), o = z(null), { contacts: s } = la(B() ? i.value : ""), c = s.map((e) => ({
+function np({ all: e, customer: t, onContact: n, onClose: r }) {
+	let i = C(""), a = C(0), o = z(null), { contacts: s } = ua(B() ? i.value : ""), c = s.map((e) => ({
 		group: "contacts",
-		label: oa(e),
-		detail: da(e),
+		label: sa(e),
+		detail: fa(e),
 		icon: mn,
 		run: () => n(e)
-	})), l = [...ep(e, i.value), ...c], u = J(B() ? "commands.findContacts" : "commands.find"), d = gf.map((e) => ({
+	})), l = [...tp(e, i.value), ...c], u = J(B() ? "commands.findContacts" : "commands.find"), d = _f.map((e) => ({
 		group: e,
-		rows: l.filter((t) => t.group === e).slice(0, i.value ? _f.found : _f.all)
+		rows: l.filter((t) => t.group === e).slice(0, i.value ? ep.found : ep.all)
 	})).filter(({ rows: e }) => e.length), f = d.flatMap((e) => e.rows), p = (e) => {
 		e && (r(), setTimeout(e.run));
 	};
-	return H(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), A(or, {
+	return H(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), j(or, {
 		label: J("commands.title"),
 		class: "palette",
 		onClose: r,
 		children: [
-			A("div", {
+			j("div", {
 				class: "ask",
 				children: [
-					A(ne, {}),
-					A("input", {
+					j(E, {}),
+					j("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
@@ -2599,25 +2599,25 @@ function tp({ all: e, customer: t, onContact: n, onClose: r }) {
 							e.preventDefault();
 						}
 					}),
-					A("kbd", { children: "Esc" })
+					j("kbd", { children: "Esc" })
 				]
 			}),
-			A("div", {
+			j("div", {
 				id: "commands",
 				ref: o,
 				role: "listbox",
 				"aria-label": J("commands.title"),
 				class: "found",
-				children: [d.map(({ group: e, rows: n }) => A("div", {
+				children: [d.map(({ group: e, rows: n }) => j("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [A("p", {
+					children: [j("p", {
 						id: `group-${e}`,
 						class: "group",
 						children: e === "here" ? J("commands.here", { name: t }) : J(`commands.${e}`)
 					}), n.map((e) => {
 						let t = f.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
-						return A("div", {
+						return j("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
@@ -2626,38 +2626,38 @@ function tp({ all: e, customer: t, onContact: n, onClose: r }) {
 							onPointerMove: () => a.value = t,
 							onClick: () => p(e),
 							children: [
-								A(n, {}),
-								A("span", {
+								j(n, {}),
+								j("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										o && A("span", {
+										o && j("span", {
 											class: "soft small-text",
 											children: o
 										})
 									]
 								}),
-								r && A("kbd", { children: X(r) })
+								r && j("kbd", { children: X(r) })
 							]
 						}, t);
 					})]
-				}, e)), f.length === 0 && A("p", {
+				}, e)), f.length === 0 && j("p", {
 					class: "group",
 					children: J("commands.none")
 				})]
 			}),
-			A("p", {
+			j("p", {
 				class: "how",
-				children: [A("span", { children: [
-					A("kbd", { children: "↑" }),
+				children: [j("span", { children: [
+					j("kbd", { children: "↑" }),
 					" ",
-					A("kbd", { children: "↓" }),
+					j("kbd", { children: "↓" }),
 					" ",
 					J("commands.choose")
-				] }), A("span", { children: [
-					A("kbd", { children: "Enter" }),
+				] }), j("span", { children: [
+					j("kbd", { children: "Enter" }),
 					" ",
 					J("commands.do")
 				] })]
@@ -2666,74 +2666,80 @@ function tp({ all: e, customer: t, onContact: n, onClose: r }) {
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function np({ desk: e }) {
+function rp({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? A(ci, {
+	return t ? j(mi, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function rp({ desk: e }) {
-	return e.trouble.value ? A("p", {
+function ip({ desk: e }) {
+	return e.trouble.value ? j("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, A(V, {
+		children: [e.trouble.value, j(V, {
 			bare: !0,
 			small: !0,
-			icon: I,
+			icon: F,
 			iconLabel: J("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function ip({ one: e }) {
+function ap({ one: e }) {
 	let { nick: t, contact: n, data: r } = e.facts.value, i = Y(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return A("section", {
+	return j("section", {
 		class: "contact-section",
-		children: [A("div", {
+		children: [j("div", {
 			class: "row who",
-			children: [A(pr, {
+			children: [j(pr, {
 				name: i,
 				class: "big"
-			}), A("div", {
+			}), j("div", {
 				class: "grow",
-				children: [A("h2", {
+				children: [j("h2", {
 					dir: "auto",
 					children: i
-				}), A(ap, { facts: e.facts.value })]
+				}), j(op, { facts: e.facts.value })]
 			})]
-		}), A("dl", {
+		}), j("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => A(ua, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => j(da, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function ap({ facts: { identity: e, link: t } }) {
+function op({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
-	return A("p", {
+	return j("p", {
 		class: "small-text soft row",
-		children: [n ? A(E, {
+		children: [n ? j(T, {
 			size: "small",
 			class: "proved"
-		}) : A(nt, { size: "small" }), A("span", {
+		}) : j(tt, { size: "small" }), j("span", {
 			class: "cut",
 			children: e ? J("person.proved", { identity: h(e) }) : J(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function op({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = aa(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = {
+function sp({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = oa(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = _(async () => h ? ci(d) : null, `${d} ${h}`), v = g.value?.address, y = v ? [{
+		kind: "channel",
+		scope: c,
+		value: v,
+		verified: !1
+	}] : [], b = {
 		name: m?.attributes.name ?? r,
-		identifiers: m?.identifiers ?? []
+		identifiers: m?.identifiers ?? y,
+		channel: c
 	};
-	return A(ca, {
+	return j(la, {
 		contact: f,
 		conversation: {
 			session: d,
@@ -2746,11 +2752,11 @@ function op({ desk: e, one: t }) {
 				o
 			])
 		},
-		status: A(ap, { facts: t.facts.value }),
-		actions: A(W, { children: [A(ta, {
-			recipient: h,
+		status: j(op, { facts: t.facts.value }),
+		actions: j(W, { children: [j(li, {
+			recipient: b,
 			onOpen: (t) => e.newMessage.value = t
-		}), !l && A(ra, {
+		}), !l && j(ui, {
 			session: d,
 			name: Y(r),
 			isOnChannel: c !== "",
@@ -2759,71 +2765,78 @@ function op({ desk: e, one: t }) {
 		readOnly: s === "done",
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
-		children: [Object.entries(o).map(([e, t]) => A(ua, {
-			name: e,
-			value: t
-		}, e)), p && A(sa, {
-			label: J("person.previous"),
-			children: [
-				M(p.agent),
-				", ",
-				ai(p.at)
-			]
-		})]
+		children: [
+			v && j(da, {
+				name: "channel",
+				value: v
+			}),
+			Object.entries(o).map(([e, t]) => j(da, {
+				name: e,
+				value: t
+			}, e)),
+			p && j(ca, {
+				label: J("person.previous"),
+				children: [
+					N(p.agent),
+					", ",
+					ai(p.at)
+				]
+			})
+		]
 	});
 }
 // src/desk/state/past.ts
-var sp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function cp(e, t) {
-	let { records: n } = await F("GET /v1/records", { query: {
+var cp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function lp(e, t) {
+	let { records: n } = await an("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && sp(t, n));
+	return n.filter((n) => n.session !== e && cp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var lp = 5;
-function up({ one: e }) {
+var up = 5;
+function dp({ one: e }) {
 	let t = C([]), n = C(!1), { session: r } = e;
-	if (ot(() => {
+	if (at(() => {
 		let { contact: n, identity: i } = e.facts.value;
-		!G.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || cp(r, {
+		!G.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || lp(r, {
 			contact: n,
 			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, lp);
-	return A("section", { children: [
-		A("h2", { children: [
+	let i = n.value ? t.value : t.value.slice(0, up);
+	return j("section", { children: [
+		j("h2", { children: [
 			J("earlier.title"),
 			" ",
-			A("span", {
+			j("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		A("ul", {
+		j("ul", {
 			class: "past",
-			children: i.map((t) => A("li", { children: A("button", {
+			children: i.map((t) => j("li", { children: j("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					A(w, { size: "small" }),
-					A("span", {
+					j(w, { size: "small" }),
+					j("span", {
 						class: "cut",
-						children: [fr(t.service), t.disposition && N(t.disposition)].filter(Boolean).join(", ")
+						children: [fr(t.service), t.disposition && ut(t.disposition)].filter(Boolean).join(", ")
 					}),
-					A("time", {
+					j("time", {
 						dateTime: t.started,
 						children: ae(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && A(V, {
+		i.length < t.value.length && j(V, {
 			bare: !0,
 			small: !0,
 			onClick: () => n.value = !0,
@@ -2832,32 +2845,32 @@ function up({ one: e }) {
 	] });
 }
 // src/desk/side/Notes.tsx
-var dp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? M(t) : "");
-function fp({ one: e }) {
+var fp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? N(t) : "");
+function pp({ one: e }) {
 	let { notes: t, phase: n } = e.facts.value, r = C(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : A("section", { children: [
-		A("h2", { children: [J("notes.title"), a && !r.value && A(V, {
+	return !a && t.length === 0 ? null : j("section", { children: [
+		j("h2", { children: [J("notes.title"), a && !r.value && j(V, {
 			bare: !0,
 			small: !0,
 			icon: ce,
 			onClick: () => r.value = !0,
 			children: J("notes.add")
 		})] }),
-		t.map((t) => A("div", {
+		t.map((t) => j("div", {
 			class: "saved-note",
-			children: [A(se, {
+			children: [j(se, {
 				text: t.text,
 				markdown: !0
-			}), A("span", {
+			}), j("span", {
 				class: "small-text soft",
 				children: [
-					dp(t, e),
+					fp(t, e),
 					" ",
 					o(t.at)
 				]
 			})]
 		}, t.seq)),
-		r.value && A("form", {
+		r.value && j("form", {
 			class: "new-note",
 			onSubmit: (t) => {
 				t.preventDefault(), i.value.trim() && e.model.thread.post({
@@ -2865,7 +2878,7 @@ function fp({ one: e }) {
 					text: i.value.trim()
 				}), i.value = "", r.value = !1;
 			},
-			children: [A("textarea", {
+			children: [j("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
@@ -2873,13 +2886,13 @@ function fp({ one: e }) {
 				value: i.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), A("div", {
+			}), j("div", {
 				class: "row",
-				children: [A(V, {
+				children: [j(V, {
 					type: "submit",
 					small: !0,
 					children: J("notes.save")
-				}), A(V, {
+				}), j(V, {
 					bare: !0,
 					small: !0,
 					onClick: () => r.value = !1,
@@ -2890,172 +2903,172 @@ function fp({ one: e }) {
 	] });
 }
 // src/desk/side/People.tsx
-function pp({ one: e }) {
+function mp({ one: e }) {
 	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return i.length === 0 ? null : A("section", { children: [A("h2", { children: J("people.title") }), A("ul", {
+	return i.length === 0 ? null : j("section", { children: [j("h2", { children: J("people.title") }), j("ul", {
 		class: "people",
-		children: [i.map((t) => A("li", {
-			class: mp(t) ? "unseen-by-customer" : "",
+		children: [i.map((t) => j("li", {
+			class: hp(t) ? "unseen-by-customer" : "",
 			children: [
-				A(pr, {
+				j(pr, {
 					name: t.nick ?? "",
 					highlighted: t.party === n,
 					...t.role === "bot" ? { icon: _t } : {}
 				}),
-				A("span", {
+				j("span", {
 					class: "grow cut",
 					dir: "auto",
 					children: t.party === n ? J("people.you") : Y(t.nick)
 				}),
-				A("span", {
+				j("span", {
 					class: "small-text soft",
-					children: hp(t, e)
+					children: gp(t, e)
 				}),
-				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => A(nl, {
+				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => j(rl, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => A(rl, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => j(il, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var mp = ({ audience: e = "all" }) => e !== "all";
-function hp(e, t) {
+var hp = ({ audience: e = "all" }) => e !== "all";
+function gp(e, t) {
 	if (e.away) return J("people.away");
 	if (t.model.typists.value.has(e.party)) return J("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : mp(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : hp(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function gp({ desk: e, one: t, isOpen: n, onClose: r }) {
+function _p({ desk: e, one: t, isOpen: n, onClose: r }) {
 	let { phase: i, audience: a, invitedAs: o } = t.facts.value;
-	return A("aside", {
+	return j("aside", {
 		class: `side ${n ? "open" : ""}`,
 		"aria-label": J("person.title"),
 		children: [
-			A(V, {
+			j(V, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: I,
+				icon: F,
 				iconLabel: J("person.close"),
 				onClick: r
 			}),
-			B() && i !== "taking" ? A(op, {
+			B() && i !== "taking" ? j(sp, {
 				desk: e,
 				one: t
-			}) : A(W, { children: [A(ip, { one: t }), !B() && A(up, { one: t }, t.session)] }),
-			A(fp, { one: t }),
-			A(pp, { one: t }),
-			a === "all" && !o && A(el, {
+			}) : j(W, { children: [j(ap, { one: t }), !B() && j(dp, { one: t }, t.session)] }),
+			j(pp, { one: t }),
+			j(mp, { one: t }),
+			a === "all" && !o && j(tl, {
 				one: t,
 				hidden: i === "done" || i === "taking"
 			}),
-			t.canPark && A(iu, { one: t })
+			t.canPark && j(au, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var _p = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, em = P(_p());
-addEventListener("hashchange", () => em.value = _p());
-function tm({ desk: e, session: t }) {
-	H(() => rt(() => e.socket.lastReceivedAt), [e]);
+var em = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, tm = P(em());
+addEventListener("hashchange", () => tm.value = em());
+function nm({ desk: e, session: t }) {
+	H(() => nt(() => e.socket.lastReceivedAt), [e]);
 	let n = C(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
-	return A("div", {
+	return j("div", {
 		class: "staff desk embedded",
 		children: [
-			A("main", { children: [r && !i ? A("div", {
+			j("main", { children: [r && !i ? j("div", {
 				class: "panel",
 				"data-phase": r.facts.value.phase,
 				"data-session": t,
-				children: [A(gd, {
+				children: [j(_d, {
 					desk: e,
 					one: r,
 					onPerson: () => n.value = !n.value
-				}), A(gp, {
+				}), j(_p, {
 					desk: e,
 					one: r,
 					isOpen: n.value,
 					onClose: () => n.value = !1
 				})]
-			}) : A("section", {
+			}) : j("section", {
 				class: "sheet wide",
 				"aria-label": J("empty.title"),
-				children: A("div", {
+				children: j("div", {
 					class: "empty",
-					children: i ? A("ul", {
+					children: i ? j("ul", {
 						"aria-label": J("offer.title"),
-						children: A(ao, {
+						children: j(oo, {
 							offer: i,
 							rings: !0,
 							onAccept: () => e.accept(i),
 							onDecline: () => e.decline(i)
 						})
-					}) : A("p", {
+					}) : j("p", {
 						role: "status",
 						children: J("embedded.notYours")
 					})
 				})
-			}), A(rp, { desk: e })] }),
-			A(np, { desk: e }),
-			A("footer", {
-				class: `status ${at.value ? "" : "lost"}`,
+			}), j(ip, { desk: e })] }),
+			j(rp, { desk: e }),
+			j("footer", {
+				class: `status ${it.value ? "" : "lost"}`,
 				children: [
-					A("h1", {
+					j("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					A("span", { class: "grow" }),
-					A(nr, { state: e.socket.state.value })
+					j("span", { class: "grow" }),
+					j(nr, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function nm({ desk: e }) {
+function rm({ desk: e }) {
 	let t = tn.value.filter(({ personal: e, own: t }) => e && !t);
-	return A(W, { children: [e.workbins.listings.value.map((t) => A(rm, {
+	return j(W, { children: [e.workbins.listings.value.map((t) => j(im, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && A("select", {
+	}, t.workbin)), t.length > 0 && j("select", {
 		class: "field colleague-workbin",
 		"aria-label": J("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [A("option", {
+		children: [j("option", {
 			value: "",
 			children: J("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => A("option", {
+		}), t.map(({ workbin: e, title: t }) => j("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function rm({ desk: e, listing: t }) {
+function im({ desk: e, listing: t }) {
 	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
 	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
 	let a = hr(n);
-	return A("section", {
+	return j("section", {
 		class: "workbin",
 		"aria-label": a,
 		children: [
-			A("h2", { children: [
-				A("b", { children: a }),
+			j("h2", { children: [
+				j("b", { children: a }),
 				" ",
 				i.length,
 				r && "+",
 				" ",
-				A("span", { children: J("workbin.order") })
+				j("span", { children: J("workbin.order") })
 			] }),
-			A("ul", { children: i.map((t) => A(im, {
+			j("ul", { children: i.map((t) => j(am, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r && A(V, {
+			r && j(V, {
 				bare: !0,
 				small: !0,
 				class: "more",
@@ -3065,41 +3078,41 @@ function rm({ desk: e, listing: t }) {
 		]
 	});
 }
-function im({ desk: e, entry: t }) {
+function am({ desk: e, entry: t }) {
 	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = Y(r), c = e.preview.value?.session === n;
-	return A("li", {
+	return j("li", {
 		class: "takeable",
-		children: [A("button", {
+		children: [j("button", {
 			type: "button",
 			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
 			"aria-current": c ? "true" : void 0,
 			onClick: () => e.showPreview(t),
 			children: [
-				A(ge, {}),
-				A("span", {
+				j(he, {}),
+				j("span", {
 					class: "name",
 					children: [
-						A("b", {
+						j("b", {
 							class: "cut",
 							dir: "auto",
 							children: s
 						}),
-						a && A("span", {
+						a && j("span", {
 							class: "count",
 							children: J("workbin.unread")
 						}),
-						A(q, {
+						j(q, {
 							channel: o.channel,
 							bare: !0
 						})
 					]
 				}),
-				A("span", {
+				j("span", {
 					class: "time",
-					children: D(i, j.value)
+					children: D(i, M.value)
 				})
 			]
-		}), A(V, {
+		}), j(V, {
 			bare: !0,
 			small: !0,
 			"aria-label": J("workbin.resumeWhom", { name: s }),
@@ -3110,23 +3123,23 @@ function im({ desk: e, entry: t }) {
 	});
 }
 // src/desk/state/order.ts
-var am = [
+var om = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function om({ phase: e, since: t }) {
+function sm({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var sm = {
-	waiting: (e, t) => cm(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => cm(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => cm(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => cm(t.doneAt, e.doneAt)
-}, cm = (e, t) => e < t ? -1 : +(e > t);
-function lm(e) {
-	let t = (t) => e.filter(({ facts: e }) => om(e) === t).sort((e, n) => sm[t](e.facts, n.facts)).map(({ session: e }) => e);
+var cm = {
+	waiting: (e, t) => lm(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => lm(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => lm(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => lm(t.doneAt, e.doneAt)
+}, lm = (e, t) => e < t ? -1 : +(e > t);
+function um(e) {
+	let t = (t) => e.filter(({ facts: e }) => sm(e) === t).sort((e, n) => cm[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3134,15 +3147,15 @@ function lm(e) {
 		finished: t("finished")
 	};
 }
-function um(e) {
+function dm(e) {
 	let t;
 	return O(() => {
 		let n = e();
-		return t = t && am.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && om.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function dm(e, t) {
-	let n = new Set(am.flatMap((e) => t[e])), r = new Set(am.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function fm(e, t) {
+	let n = new Set(om.flatMap((e) => t[e])), r = new Set(om.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3151,150 +3164,150 @@ function dm(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var fm = 300;
-function pm({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, p = Y(i), m = e.model.typists.value.has(c), h = a?.by === e.facts.value.customer, g = K(() => !a || h ? a?.text ?? "" : f(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? J("line.writes") : s === "taking" ? J("line.taking") : g), y = A("span", {
+var pm = 300;
+function mm({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, p = Y(i), m = e.model.typists.value.has(c), h = a?.by === e.facts.value.customer, g = K(() => !a || h ? a?.text ?? "" : f(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? J("line.writes") : s === "taking" ? J("line.taking") : g), y = j("span", {
 		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && A("b", {
+		children: [_ && j("b", {
 			class: "draft",
 			children: [J("line.draft"), " "]
 		}), v]
-	}), b = o && !n ? le(o) : 0, S = co(e.facts.value);
-	return A("li", { children: A("button", {
+	}), b = o && !n ? le(o) : 0, S = lo(e.facts.value);
+	return j("li", { children: j("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${S || b >= fm ? "hot" : b >= fm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${S || b >= pm ? "hot" : b >= pm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": S ? 1 : b / fm },
+		style: { "--t": S ? 1 : b / pm },
 		onClick: () => r(e.session),
 		children: [
-			A(ia, { channel: u }),
-			A("span", {
+			j(aa, { channel: u }),
+			j("span", {
 				class: "name",
 				children: [
-					A("b", {
+					j("b", {
 						class: "cut",
 						dir: "auto",
 						children: p
 					}),
-					d > 0 && A("span", {
+					d > 0 && j("span", {
 						class: "count",
-						children: [d, A("span", {
+						children: [d, j("span", {
 							class: "unseen",
 							children: [" ", J("line.unread", { count: d })]
 						})]
 					}),
-					A(q, {
+					j(q, {
 						channel: u,
 						bare: !0
 					}),
-					S && A("span", {
+					S && j("span", {
 						class: "overdue",
 						children: J("line.overdue")
 					}),
-					l && A("span", {
+					l && j("span", {
 						class: `invited ${l}`,
 						children: J(`invite.${l}`)
 					}),
 					n && y
 				]
 			}),
-			A("span", {
+			j("span", {
 				class: "time",
-				children: o && !n ? x(b) : a && A(mm, { at: a.at })
+				children: o && !n ? x(b) : a && j(hm, { at: a.at })
 			}),
 			!n && y
 		]
 	}) });
 }
-function mm({ at: e }) {
+function hm({ at: e }) {
 	let t = Math.floor(le(e) / 60);
-	return t < 1 ? A(W, { children: J("line.now") }) : t < 60 ? A(W, { children: J("line.minutes", { minutes: t }) }) : A(W, { children: p(e, j.value) === 0 ? o(e) : ae(e, j.value) });
+	return t < 1 ? j(W, { children: J("line.now") }) : t < 60 ? j(W, { children: J("line.minutes", { minutes: t }) }) : j(W, { children: p(e, M.value) === 0 ? o(e) : ae(e, M.value) });
 }
 // src/desk/list/Lines.tsx
-var hm = 8e3, gm = {
+var gm = 8e3, _m = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function _m({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = nh(e), { value: o } = e.offers;
-	return A("aside", {
+function eh({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = rh(e), { value: o } = e.offers;
+	return j("aside", {
 		class: "lines",
 		"aria-label": J("list.title"),
 		children: [
-			A("h1", {
+			j("h1", {
 				class: "unseen",
 				children: J("list.title")
 			}),
-			A(lc, {
+			j(uc, {
 				desk: e,
 				onCommands: t
 			}),
-			A("p", {
+			j("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && io(o[0], "notify.offer")
+				children: o[0] && ao(o[0], "notify.offer")
 			}),
-			A(eh, { desk: e }),
-			A(uc, { desk: e }),
-			A("ul", {
+			j(th, { desk: e }),
+			j(dc, { desk: e }),
+			j("ul", {
 				class: "offers",
 				"aria-label": J("offer.title"),
-				children: o.map((t, n) => A(ao, {
+				children: o.map((t, n) => j(oo, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			A("div", {
+			j("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					am.map((t) => (t === "waiting" || r[t].length > 0) && A(th, {
+					om.map((t) => (t === "waiting" || r[t].length > 0) && j(nh, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					A(ol, { desk: e }),
-					A(nm, { desk: e })
+					j(sl, { desk: e }),
+					j(rm, { desk: e })
 				]
 			})
 		]
 	});
 }
-function eh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(co).map(({ nick: e }) => J("sheet.overdue", { name: h(Y(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => J("workbin.wrote", { name: h(Y(e)) }))];
-	return A("p", {
+function th({ desk: e }) {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(lo).map(({ nick: e }) => J("sheet.overdue", { name: h(Y(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => J("workbin.wrote", { name: h(Y(e)) }))];
+	return j("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function th({ part: e, order: t, desk: n, onOpen: r }) {
+function nh({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return A("section", {
+	return j("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [A("h2", { children: [
-			A("b", {
+		children: [j("h2", { children: [
+			j("b", {
 				id: i,
 				children: J(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && A("span", { children: J(gm[e]) })
-		] }), A("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && j("span", { children: J(_m[e]) })
+		] }), j("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? A(pm, {
+			return i ? j(mm, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -3303,35 +3316,35 @@ function th({ part: e, order: t, desk: n, onOpen: r }) {
 		}) })]
 	});
 }
-function nh(e) {
+function rh(e) {
 	let t = C(!1), n = z(e.order.peek()), r = z(void 0), { value: i } = e.order;
-	n.current = t.value ? dm(n.current, i) : i;
+	n.current = t.value ? fm(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
 	return H(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, hm), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, gm), t.value = !0;
 		},
 		onRest: a
 	};
 }
 // src/desk/list/Status.tsx
-var rh = 2, ih = ({ frame: e }) => e.op === "send" || e.op === "note";
-function ah({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${h(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ih).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, rh);
-	return A(W, { children: [
-		t && A("span", { children: [
-			A("b", { children: n }),
+var ih = 2, ah = ({ frame: e }) => e.op === "send" || e.op === "note";
+function oh({ desk: e }) {
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${h(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ah).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ih);
+	return j(W, { children: [
+		t && j("span", { children: [
+			j("b", { children: n }),
 			" ",
 			J(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		r && A("span", {
+		r && j("span", {
 			class: "cut",
 			children: J("status.external", { names: r })
 		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => A("span", { children: [
+		a.map(({ queue: e, waiting: t, longest_since: n }) => j("span", { children: [
 			R(e),
 			":",
 			" ",
@@ -3340,52 +3353,52 @@ function ah({ desk: e }) {
 				time: n ? x(le(n)) : ""
 			}) : J("status.nobody")
 		] }, e)),
-		!at.value && A(W, { children: [i > 0 && A("span", { children: J("status.unsent", { count: i }) }), A("button", {
+		!it.value && j(W, { children: [i > 0 && j("span", { children: J("status.unsent", { count: i }) }), j("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
 			children: J("status.try")
 		})] }),
-		ls.value && $.value !== "off" && A("span", {
+		us.value && $.value !== "off" && j("span", {
 			class: "mute",
 			children: J("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
-function oh({ desk: e, entry: t }) {
+function sh({ desk: e, entry: t }) {
 	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = Y(i), u = s ? J("workbin.wrote", { name: h(l) }) : J("done.parked", { due: D(o) });
-	return A("section", {
+	return j("section", {
 		class: "sheet wide preview-sheet",
 		"aria-label": J("sheet.title", { name: l }),
 		children: [
-			A("header", { children: [
-				A("h2", {
+			j("header", { children: [
+				j("h2", {
 					class: "cut",
 					dir: "auto",
 					children: l
 				}),
-				A(q, { channel: c.channel }),
-				A("span", {
+				j(q, { channel: c.channel }),
+				j("span", {
 					class: "soft cut grow",
 					children: fr(a)
 				})
 			] }),
-			A(mu, { session: r }, c.last_activity),
-			A("div", {
+			j(hu, { session: r }, c.last_activity),
+			j("div", {
 				class: "done row",
 				children: [
-					A("span", {
+					j("span", {
 						class: "grow",
 						children: n ? u : J("workbin.gone")
 					}),
-					n && A(V, {
+					n && j(V, {
 						primary: !0,
 						disabled: e.pulling.value.has(r),
 						onClick: () => void e.pull(r),
 						children: J("workbin.resume")
 					}),
-					A(V, {
+					j(V, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
 						children: J("done.close")
 					})
@@ -3395,32 +3408,32 @@ function oh({ desk: e, entry: t }) {
 	});
 }
 // src/desk/sheet/Empty.tsx
-function sh({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? al(e)[0], [r] = e.offers.value;
-	return r ? A("section", {
+function ch({ desk: e }) {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? ol(e)[0], [r] = e.offers.value;
+	return r ? j("section", {
 		class: "sheet wide",
 		"aria-label": J("empty.title"),
-		children: A("div", {
+		children: j("div", {
 			class: "empty",
 			children: [
-				A(ch, {}),
-				A("h2", { children: io(r, "title.offer") }),
-				A("p", { children: J("empty.offer", { key: X("accept") }) })
+				j(lh, {}),
+				j("h2", { children: ao(r, "title.offer") }),
+				j("p", { children: J("empty.offer", { key: X("accept") }) })
 			]
 		})
-	}) : A("section", {
+	}) : j("section", {
 		class: "sheet wide",
 		"aria-label": J("empty.title"),
-		children: A("div", {
+		children: j("div", {
 			class: "empty",
 			children: [
-				A(ch, {}),
-				A("h2", { children: J(n ? "empty.some" : "empty.nobody") }),
-				A("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && A(V, {
+				j(lh, {}),
+				j("h2", { children: J(n ? "empty.some" : "empty.nobody") }),
+				j("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && j(V, {
 					primary: !0,
 					onClick: () => {
-						rc(), e.go("ready");
+						ic(), e.go("ready");
 					},
 					children: J("own.go")
 				})
@@ -3428,40 +3441,40 @@ function sh({ desk: e }) {
 		})
 	});
 }
-var ch = () => A("svg", {
+var lh = () => j("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		A("path", {
+		j("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		A("path", {
+		j("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		A("path", {
+		j("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		A("path", {
+		j("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		A("path", {
+		j("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
-}), lh = 10, uh = 3e4, dh = [200, 2e3], fh = class {
+}), uh = 10, dh = 3e4, fh = [200, 2e3], ph = class {
 	constructor() {
 		k(this, "resource", new ii(() => this.read())), k(this, "listings", O(() => this.resource.data.value ?? [])), k(this, "unread", O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), k(this, "colleague", P("")), k(this, "pages", new Map()), k(this, "timers", []), k(this, "poll", void 0);
 	}
 	start() {
-		this.poll = setInterval(() => document.hidden || void this.resource.load(), uh);
+		this.poll = setInterval(() => document.hidden || void this.resource.load(), dh);
 	}
 	stop() {
 		clearInterval(this.poll);
@@ -3470,7 +3483,7 @@ var ch = () => A("svg", {
 	}
 	refresh() {
 		for (let e of this.timers) clearTimeout(e);
-		this.timers = dh.map((e) => setTimeout(() => void this.resource.load(), e));
+		this.timers = fh.map((e) => setTimeout(() => void this.resource.load(), e));
 	}
 	find(e) {
 		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
@@ -3483,18 +3496,18 @@ var ch = () => A("svg", {
 	}
 	async read() {
 		if (!G.peek()?.services.some((e) => e.async)) return [];
-		tn.value = (await F("GET /v1/workbins", {})).workbins;
+		tn.value = (await an("GET /v1/workbins", {})).workbins;
 		let e = tn.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await F("GET /v1/workbins/{workbin}", {
+			let e = await an("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
-					limit: lh
+					limit: uh
 				}
 			});
 			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
@@ -3507,21 +3520,21 @@ var ch = () => A("svg", {
 	}
 };
 // src/desk/state/board.ts
-async function ph(e) {
+async function mh(e) {
 	await ur() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
-var mh = class {
+var hh = class {
 	constructor(e, n, r) {
-		k(this, "session", void 0), k(this, "model", void 0), k(this, "facts", void 0), k(this, "unread", void 0), k(this, "to", P("all")), k(this, "fresh", P(void 0)), k(this, "past", P(null)), k(this, "dialog", P(null)), k(this, "store", void 0), k(this, "seen", P(0)), k(this, "next", so), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
+		k(this, "session", void 0), k(this, "model", void 0), k(this, "facts", void 0), k(this, "unread", void 0), k(this, "to", P("all")), k(this, "fresh", P(void 0)), k(this, "past", P(null)), k(this, "dialog", P(null)), k(this, "store", void 0), k(this, "seen", P(0)), k(this, "next", co), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
 			serverStarts: r,
 			onEvent: (e) => {
-				this.next = lo(this.next, e, n.agent);
+				this.next = uo(this.next, e, n.agent);
 			}
-		}), this.facts = O(() => this.model.events.value.length ? this.next : so), t(() => {
+		}), this.facts = O(() => this.model.events.value.length ? this.next : co), t(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
@@ -3596,7 +3609,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		}
 		return o;
 	}
-}, hh = 2e3, gh = class {
+}, gh = 2e3, _h = class {
 	constructor() {
 		k(this, "all", P([])), k(this, "told", new Set());
 	}
@@ -3606,7 +3619,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			...e,
 			heard: t?.heard ?? s.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - s.now() + hh);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - s.now() + gh);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3614,42 +3627,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, hh);
+		}, gh);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, _h = 6048e5, eg = 3e4;
-function tg(e, t) {
+}, eg = 6048e5, tg = 3e4;
+function ng(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > _h && e.remove(t);
+			n[i] ??= r, r - n[i] > eg && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, eg);
+	}, tg);
 }
 // src/desk/state/desk.ts
-var ng = 10, rg = 3e3, ig = 300, ag = class {
+var rg = 10, ig = 3e3, ag = 300, og = class {
 	constructor(e, n = null) {
-		k(this, "agent", void 0), k(this, "socket", void 0), k(this, "store", void 0), k(this, "conversations", P(new Map())), k(this, "own", P(null)), k(this, "wanted", P(null)), k(this, "board", P(null)), k(this, "trouble", P("")), k(this, "tab", void 0), k(this, "chosen", P(null)), k(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), k(this, "order", void 0), k(this, "offered", new gh()), k(this, "offers", this.offered.all), k(this, "workbins", new fh()), k(this, "preview", P(null)), k(this, "newMessage", P(null)), k(this, "pulling", P(new Set())), k(this, "since", Date.now()), k(this, "reading", void 0), k(this, "ends", []), k(this, "only", void 0), k(this, "wantsToWrite", !1), this.only = n, this.agent = e.agent, this.store = new ri("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ri("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = n ?? this.tab.get("chosen"), this.socket = new un(e, {
+		k(this, "agent", void 0), k(this, "socket", void 0), k(this, "store", void 0), k(this, "conversations", P(new Map())), k(this, "own", P(null)), k(this, "wanted", P(null)), k(this, "board", P(null)), k(this, "trouble", P("")), k(this, "tab", void 0), k(this, "chosen", P(null)), k(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), k(this, "order", void 0), k(this, "offered", new _h()), k(this, "offers", this.offered.all), k(this, "workbins", new ph()), k(this, "preview", P(null)), k(this, "newMessage", P(null)), k(this, "pulling", P(new Set())), k(this, "since", Date.now()), k(this, "reading", void 0), k(this, "ends", []), k(this, "only", void 0), k(this, "wantsToWrite", !1), this.only = n, this.agent = e.agent, this.store = new ri("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ri("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = n ?? this.tab.get("chosen"), this.socket = new un(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = um(() => lm([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = dm(() => um([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
 		this.ends.push(t(() => this.tab.set("chosen", this.chosen.value)), t(() => this.keepFinished(this.order.value.finished)), t(() => this.read()), t(() => {
-			is.value && it(() => this.current.value?.unread.value && this.current.value.open());
+			as.value && rt(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), tg(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ur()))), ng(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3660,17 +3673,17 @@ var ng = 10, rg = 3e3, ig = 300, ag = class {
 		return s.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > rg;
+		return Date.now() - this.since > ig;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		ct(() => {
+		st(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		ct(() => {
+		st(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3682,7 +3695,7 @@ var ng = 10, rg = 3e3, ig = 300, ag = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await sn("POST /v1/sessions/{session}/pull", {
+				await cn("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
 					body: { id: d() }
 				}), this.showAssigned(e);
@@ -3697,7 +3710,7 @@ var ng = 10, rg = 3e3, ig = 300, ag = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = am.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = om.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3725,16 +3738,16 @@ var ng = 10, rg = 3e3, ig = 300, ag = class {
 		};
 		this.wanted.value = e;
 		try {
-			await sn("POST /v1/agents/me/state", { body: n });
+			await cn("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof pt && (this.trouble.value = me(e.details));
+			e instanceof pt && (this.trouble.value = A(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), ct(() => {
+		t.delete(e), st(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3744,26 +3757,26 @@ var ng = 10, rg = 3e3, ig = 300, ag = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && is.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), ig));
+		e && as.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), ag));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new mh(e, this, t);
+		let r = new hh(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: n }) {
 		let r = t(() => {
 			let t = n.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(n.events.value.length !== 0 || t) && queueMicrotask(() => {
-				r(), t && (this.trouble.value = me(t.refusal ?? {}), n.withdraw(t), n.events.value.length === 0 && this.close(e));
+				r(), t && (this.trouble.value = A(t.refusal ?? {}), n.withdraw(t), n.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), ph(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), mh(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), rg);
+		setTimeout(() => this.settle(e), ig);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -3782,13 +3795,13 @@ var ng = 10, rg = 3e3, ig = 300, ag = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, ng));
-		for (let t of e.slice(ng)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, rg));
+		for (let t of e.slice(rg)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function og({ desk: e }) {
+function sg({ desk: e }) {
 	let t = C(null), n = C(!1), r = C(null), i = C(!1), a = C(!0), { value: o } = e.current, { value: s } = e.preview, c = K(() => ({
-		showCommands: () => t.value = t.value ? null : sf(e, c),
+		showCommands: () => t.value = t.value ? null : cf(e, c),
 		showKeys: () => n.value = !0,
 		showPerson: (e) => i.value = e ?? !i.value
 	}), [e]), l = tr((t) => {
@@ -3796,50 +3809,50 @@ function og({ desk: e }) {
 	}, [e]);
 	return H(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : no(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), df(r, e, c) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ro(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), ff(r, e, c) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
 	}, [e]), H(() => {
 		i.value = !1, a.value = o === null && s === null;
-	}, [o, s]), A(dr, {
+	}, [o, s]), j(dr, {
 		page: "",
 		socket: e.socket,
-		status: A(ah, { desk: e }),
+		status: j(oh, { desk: e }),
 		onKeys: c.showKeys,
 		class: "desk",
 		children: [
-			A("main", {
+			j("main", {
 				class: a.value ? "shows-list" : "",
 				children: [
-					A(_m, {
+					j(eh, {
 						desk: e,
 						onCommands: c.showCommands,
 						onOpen: l
 					}),
-					o ? A("div", {
+					o ? j("div", {
 						class: "panel",
 						"data-phase": o.facts.value.phase,
 						"data-session": o.session,
-						children: [A(gd, {
+						children: [j(_d, {
 							desk: e,
 							one: o,
 							onList: () => a.value = !0,
 							onPerson: () => c.showPerson()
-						}), A(gp, {
+						}), j(_p, {
 							desk: e,
 							one: o,
 							isOpen: i.value,
 							onClose: () => i.value = !1
 						})]
-					}, o.session) : s ? A(oh, {
+					}, o.session) : s ? j(sh, {
 						desk: e,
 						entry: s
-					}, s.session) : A(sh, { desk: e }),
-					A(rp, { desk: e })
+					}, s.session) : j(ch, { desk: e }),
+					j(ip, { desk: e })
 				]
 			}),
-			t.value && A(tp, {
+			t.value && j(np, {
 				all: t.value,
 				customer: o?.facts.value.nick ?? "",
 				onContact: (e) => {
@@ -3847,13 +3860,13 @@ function og({ desk: e }) {
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && A(fa, {
+			r.value && j(pa, {
 				summary: r.value,
 				conversation: o && e.isActive(o.session) ? {
 					session: o.session,
 					name: Y(o.facts.value.nick)
 				} : void 0,
-				actions: A(ta, {
+				actions: j(li, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3865,28 +3878,28 @@ function og({ desk: e }) {
 				onOpen: ({ session: e }) => window.open(`${mt("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
-			A(np, { desk: e }),
-			n.value && A(hf, { onClose: () => n.value = !1 })
+			j(rp, { desk: e }),
+			n.value && j(gf, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var sg = document.getElementById("page");
-await sr(navigator.languages, r), sg && gt(A(
+var cg = document.getElementById("page");
+await sr(navigator.languages, r), cg && gt(j(
 	// src/desk/Page.tsx
 	function() {
-		let e = L.value?.agent, { value: t } = em, n = K(() => L.value ? new ag(L.value, t) : null, [e, t]);
+		let e = I.value?.agent, { value: t } = tm, n = K(() => I.value ? new og(I.value, t) : null, [e, t]);
 		return H(() => {
 			if (!n) return;
 			n.start();
-			let e = t ? void 0 : ic(n);
+			let e = t ? void 0 : ac(n);
 			return () => {
 				e?.(), n.stop();
 			};
-		}, [n]), n ? t ? A(tm, {
+		}, [n]), n ? t ? j(nm, {
 			desk: n,
 			session: t
-		}, t) : A(og, { desk: n }, e) : A(ut, {});
+		}, t) : j(sg, { desk: n }, e) : j(lt, {});
 	},
 	{}
-), sg);
+), cg);

@@ -1,8 +1,8 @@
-import { A as e, An as t, Bn as n, Dn as r, Fn as i, Gn as a, In as o, It as s, Jn as c, Kn as l, Ln as u, Lt as d, Mn as f, Nn as p, Pt as m, Sn as h, Tn as ee, Un as te, Wn as g, Xt as _, Yn as v, Zt as y, a as ne, an as b, bn as x, cr as re, d as ie, er as S, fn as C, gt as ae, h as w, hn as oe, i as se, in as T, ir as ce, jt as E, ln as le, mn as D, n as O, nn as k, nt as A, or as j, p as ue, qn as de, r as et, rn as tt, rt as M, s as nt, sn as N, sr as P, t as F, tn as rt, tr as it, vn as at, xn as ot, yn as st, yt as ct } from "./shared.js";
-import { c as lt, o as ut, s as dt, t as I } from "./contacts.js";
-import { _ as L, i as en, t as tn, u as nn } from "./channels.js";
+import { A as e, An as t, Bn as n, Dn as r, Fn as i, Gn as a, In as o, It as s, Jn as c, Kn as l, Ln as u, Lt as d, Mn as f, Nn as p, Pt as m, Sn as h, Tn as g, Un as ee, Wn as te, Xt as _, Yn as v, Zt as y, a as ne, an as b, bn as x, cr as re, d as ie, er as S, fn as C, gt as ae, h as w, hn as T, i as oe, in as E, ir as D, jt as O, ln as se, mn as ce, n as k, nn as le, nt as A, or as j, p as ue, qn as de, r as et, rn as tt, rt as M, s as nt, sn as N, sr as P, t as F, tn as rt, tr as I, vn as it, xn as L, yn as at, yt as R } from "./shared.js";
+import { c as ot, o as st, s as ct, t as z } from "./contacts.js";
+import { d as lt, i as ut, t as dt, v as B } from "./channels.js";
 // src/history/i18n.ts
-var R = g({
+var V = te({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -77,7 +77,7 @@ var R = g({
 	"contacts.title": "Contacts",
 	"contacts.open": "Contact",
 	"sum.tags": "Tags"
-}, { de: () => te(() => import("./history-de.js"), [], import.meta.url) }), z = [
+}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), H = [
 	"from",
 	"to",
 	"contact",
@@ -86,56 +86,56 @@ var R = g({
 	"service",
 	"state",
 	"disposition"
-], rn = [
+], en = [
 	"open",
 	"offline",
 	"closed"
-], B = /^\d{4}-\d{2}-\d{2}$/;
-function an(e, t = 0) {
-	if (!B.test(e)) return null;
+], U = /^\d{4}-\d{2}-\d{2}$/;
+function tn(e, t = 0) {
+	if (!U.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function V(e) {
+function W(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function on(e) {
+function nn(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${V(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${W(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
-function H(e, t) {
-	let n = an(t, +(e === "to"));
-	return n ? on(n) : "";
+function G(e, t) {
+	let n = tn(t, +(e === "to"));
+	return n ? nn(n) : "";
 }
-function U(e, t) {
-	if (B.test(t)) return t;
+function K(e, t) {
+	if (U.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : V(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : W(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function sn(e) {
+function rn(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function W(e) {
+function an(e) {
 	let t = new URLSearchParams();
-	for (let n of z) {
+	for (let n of H) {
 		let r = e[n];
 		if (r) {
 			if (n === "contact") {
-				let [e, n] = sn(r);
+				let [e, n] = rn(r);
 				t.set(`contact.${e}`, n);
-			} else B.test(r) && (n === "from" || n === "to") ? t.set(n, H(n, r)) : t.set(n, r);
+			} else U.test(r) && (n === "from" || n === "to") ? t.set(n, G(n, r)) : t.set(n, r);
 		}
 	}
 	return t;
 }
-function G({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(B.test(t) && t === e);
+function on({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
 }
 // src/history/finder/Chips.tsx
-var K = (e, t) => {
-	let n = U(e, t);
+var sn = (e, t) => {
+	let n = K(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
@@ -146,25 +146,25 @@ var K = (e, t) => {
 };
 function cn(e, t) {
 	switch (e) {
-		case "from": return R("filter.fromIs", { day: K("from", t) });
-		case "to": return R("filter.toIs", { day: K("to", t) });
+		case "from": return V("filter.fromIs", { day: sn("from", t) });
+		case "to": return V("filter.toIs", { day: sn("to", t) });
 		case "agent": return y(t);
-		case "queue": return T(t);
+		case "queue": return E(t);
 		case "service": return N(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? R(`state.${t}`) : t;
+		].includes(t) ? V(`state.${t}`) : t;
 		case "disposition": return b(t);
 		default: return t;
 	}
 }
 function ln() {
-	let e = O.value;
-	return _(P, { children: z.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let n = cn(t, e[t] ?? ""), r = R("filter.away", { filter: `${R(`filter.${t}`)} ${a(n)}` });
+	let e = k.value;
+	return _(P, { children: H.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let n = cn(t, e[t] ?? ""), r = V("filter.away", { filter: `${V(`filter.${t}`)} ${a(n)}` });
 		return _("button", {
 			type: "button",
 			class: "chip",
@@ -180,29 +180,29 @@ function ln() {
 }
 // src/history/finder/Contacts.tsx
 function un({ text: e }) {
-	let { contacts: t } = ut(e), n = c(null), r = () => n.value = null;
+	let { contacts: t } = st(e), n = c(null), r = () => n.value = null;
 	return _(P, { children: [t.length > 0 && _("ul", {
 		class: "contact-hits",
-		"aria-label": R("contacts.title"),
+		"aria-label": V("contacts.title"),
 		children: t.map((e) => _("li", { children: _("button", {
 			type: "button",
 			class: "button bare",
 			onClick: () => n.value = e,
 			children: [
-				_(E, {}),
+				_(O, {}),
 				_("b", {
 					class: "cut",
 					dir: "auto",
-					children: lt(e)
+					children: ot(e)
 				}),
 				_("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: dt(e)
+					children: ct(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), n.value && _(I, {
+	}), n.value && _(z, {
 		summary: n.value,
 		onOpen: ({ session: e }) => {
 			r(), F({ session: e }, { step: !0 });
@@ -213,22 +213,22 @@ function un({ text: e }) {
 // src/history/finder/Filters.tsx
 function dn() {
 	return _(w, {
-		label: R("filter.add"),
+		label: V("filter.add"),
 		icon: m,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: _(er, { held: O.value }, JSON.stringify(O.value))
+		children: _(er, { held: k.value }, JSON.stringify(k.value))
 	});
 }
 function er({ held: e }) {
 	let t = c(e.agent ? y(e.agent) : ""), n = c(""), r = rt.value, i = (r?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), o = [...new Set(r?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), s = R("filter.any"), l = (e) => {
+	})), o = [...new Set(r?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), s = V("filter.any"), l = (e) => {
 		let t = new FormData(e), r = (e) => String(t.get(e) ?? "").trim(), o = r("agent"), s = ue(i, o);
 		if (o && i.length && !s) {
-			n.value = R("filter.unknown", { name: a(o) });
+			n.value = V("filter.unknown", { name: a(o) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
@@ -240,14 +240,14 @@ function er({ held: e }) {
 		].map((e) => [e, r(e)]);
 		F({
 			...Object.fromEntries(c),
-			from: H("from", r("from")),
-			to: H("to", r("to")),
+			from: G("from", r("from")),
+			to: G("to", r("to")),
 			agent: s?.value ?? o,
 			session: ""
 		}, { step: !0 });
 	};
 	return _("form", {
-		"aria-label": R("filter.title"),
+		"aria-label": V("filter.title"),
 		onSubmit: (e) => {
 			e.preventDefault(), l(e.currentTarget);
 		},
@@ -255,18 +255,18 @@ function er({ held: e }) {
 			_("div", {
 				class: "two",
 				children: [_(M, {
-					label: R("filter.from"),
+					label: V("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: U("from", e.from ?? "")
+					defaultValue: K("from", e.from ?? "")
 				}), _(M, {
-					label: R("filter.to"),
+					label: V("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: U("to", e.to ?? "")
+					defaultValue: K("to", e.to ?? "")
 				})]
 			}),
-			D.value && _(tr, {
+			ce.value && _(tr, {
 				agents: i,
 				text: t,
 				trouble: n
@@ -278,7 +278,7 @@ function er({ held: e }) {
 						name: "queue",
 						held: e,
 						any: s,
-						all: r?.queues.map(({ queue: e }) => [e, T(e)])
+						all: r?.queues.map(({ queue: e }) => [e, E(e)])
 					}),
 					_(q, {
 						name: "service",
@@ -290,7 +290,7 @@ function er({ held: e }) {
 						name: "state",
 						held: e,
 						any: s,
-						all: rn.map((e) => [e, R(`state.${e}`)])
+						all: en.map((e) => [e, V(`state.${e}`)])
 					}),
 					_(q, {
 						name: "disposition",
@@ -303,7 +303,7 @@ function er({ held: e }) {
 			_(A, {
 				type: "submit",
 				primary: !0,
-				children: R("filter.go")
+				children: V("filter.go")
 			})
 		]
 	});
@@ -311,7 +311,7 @@ function er({ held: e }) {
 function tr({ agents: e, text: t, trouble: n }) {
 	return _(ie, {
 		name: "agent",
-		label: R("filter.agent"),
+		label: V("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -321,7 +321,7 @@ function tr({ agents: e, text: t, trouble: n }) {
 	});
 }
 function q({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = R(`filter.${e}`);
+	let i = t[e] ?? "", a = V(`filter.${e}`);
 	if (!r) return _(M, {
 		label: a,
 		name: e,
@@ -345,7 +345,7 @@ function q({ name: e, held: t, any: n, all: r }) {
 // src/history/opening.ts
 var nr = 20, rr = 5, ir = 3, ar = 200;
 function or(t) {
-	let n = t.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), r = en(t).events.find((t) => e(t) && n.some(({ party: e }) => e === t.by));
+	let n = t.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), r = ut(t).events.find((t) => e(t) && n.some(({ party: e }) => e === t.by));
 	return {
 		nick: n[0]?.nick ?? "",
 		text: ((r && e(r)) ?? "").slice(0, ar)
@@ -377,7 +377,7 @@ function ur({ head: e }) {
 	j(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < ir ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => ot(() => sr(e, t))).catch(() => null);
+			let n = (J.length < ir ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => L(() => sr(e, t))).catch(() => null);
 			return J.push(n), n;
 		}(t, () => e).then((t) => {
 			e && t && (m.value = t);
@@ -385,22 +385,22 @@ function ur({ head: e }) {
 			e = !1;
 		};
 	}, [t, d]);
-	let h = O.value.session === t, ee = `?${new URLSearchParams({
-		...O.value,
+	let h = k.value.session === t, g = `?${new URLSearchParams({
+		...k.value,
 		session: t
-	})}`, te = a ? T(a) : N(r), g = s && b(s) || (lr.includes(f) ? R(`state.${f}`) : ""), v = i(l, Date.now()) < 2;
+	})}`, ee = a ? E(a) : N(r), te = s && b(s) || (lr.includes(f) ? V(`state.${f}`) : ""), v = i(l, Date.now()) < 2;
 	return _("li", { children: _("a", {
 		class: "hit",
-		href: ee,
+		href: g,
 		"aria-current": h ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), F({ session: t }, { step: !O.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), F({ session: t }, { step: !k.value.session }));
 		},
 		children: [
 			_("b", {
 				class: "cut",
 				dir: "auto",
-				children: cr(e, m.value?.nick) || R("finds.customer")
+				children: cr(e, m.value?.nick) || V("finds.customer")
 			}),
 			_("time", {
 				dateTime: l,
@@ -415,15 +415,15 @@ function ur({ head: e }) {
 			_("span", {
 				class: "cut",
 				children: [
-					_(L, { channel: e.channel }),
+					_(B, { channel: e.channel }),
 					" ",
-					[te, o.map(y).join(", ")].filter(Boolean).join(", ")
+					[ee, o.map(y).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
 			_("span", {
 				class: "end",
 				dir: "auto",
-				children: g || R("finds.messages", { count: d })
+				children: te || V("finds.messages", { count: d })
 			})
 		]
 	}) });
@@ -432,7 +432,7 @@ function ur({ head: e }) {
 var dr = 500, ei = 1e6, Y = S(null);
 async function X(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${oe.peek()?.token ?? ""}` }, i = await fetch(new URL(e, ee), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${T.peek()?.token ?? ""}` }, i = await fetch(new URL(e, g), { headers: n }).catch(() => null);
 		if (i?.ok) return i;
 		if (i && i.status < 500 && i.status !== 429) throw new x(i.status, await i.json().catch(() => null));
 		if (t === 8) throw new x(i?.status ?? 0);
@@ -450,7 +450,7 @@ function Z(e, t, n) {
 var ni = (e) => e.slice(e.indexOf("\n") + 1), ri = (e) => e.split("\n").length - 1;
 async function ii(e, t) {
 	Y.value = { rows: 0 };
-	let n = W(e);
+	let n = an(e);
 	n.set("limit", String(dr)), n.set("format", t);
 	let r = [];
 	try {
@@ -483,32 +483,32 @@ async function ai(e, t) {
 // src/history/finder/SaveList.tsx
 function oi() {
 	let e = c(!1), t = (t) => {
-		e.value = !1, ii(O.value, t).catch(() => e.value = !0);
+		e.value = !1, ii(k.value, t).catch(() => e.value = !0);
 	};
 	return Y.value ? _("span", {
 		class: "row",
 		role: "status",
-		children: [R("save.goes", { count: Y.value.rows }), _(A, {
+		children: [V("save.goes", { count: Y.value.rows }), _(A, {
 			bare: !0,
 			small: !0,
 			onClick: () => Y.value = null,
-			children: R("save.stop")
+			children: V("save.stop")
 		})]
 	}) : _(P, { children: [e.value && _("span", {
 		role: "alert",
-		children: R("save.failed")
+		children: V("save.failed")
 	}), _(w, {
-		label: R("save.title"),
-		icon: ct,
+		label: V("save.title"),
+		icon: R,
 		worded: !0,
 		children: [_(A, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: R("save.csv")
+			children: V("save.csv")
 		}), _(A, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: R("save.json")
+			children: V("save.json")
 		})]
 	})] });
 }
@@ -517,10 +517,10 @@ function si({ finds: e }) {
 	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
 	return _("section", {
 		class: "finder",
-		"aria-label": R("finds.title"),
+		"aria-label": V("finds.title"),
 		children: [
 			_(ci, {}),
-			k() && _(un, { text: O.value.contact ?? "" }),
+			le() && _(un, { text: k.value.contact ?? "" }),
 			_("div", {
 				class: "chips",
 				children: [_(ln, {}), _(dn, {})]
@@ -529,7 +529,7 @@ function si({ finds: e }) {
 				class: "count-line",
 				children: [_("span", {
 					role: "status",
-					children: [r && t.length > 0 && R(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && R(e.isSlow.value ? "finds.slow" : "finds.asks")]
+					children: [r && t.length > 0 && V(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && V(e.isSlow.value ? "finds.slow" : "finds.asks")]
 				}), t.length > 0 && _(oi, {})]
 			}),
 			_("div", {
@@ -544,7 +544,7 @@ function si({ finds: e }) {
 	});
 }
 function ci() {
-	let e = ce(null), t = O.value.contact ?? "";
+	let e = D(null), t = k.value.contact ?? "";
 	j(() => {
 		e.current && e.current.value !== t && (e.current.value = t);
 	}, [t]);
@@ -564,8 +564,8 @@ function ci() {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				"aria-label": R("find.label"),
-				placeholder: R("find.hint"),
+				"aria-label": V("find.label"),
+				placeholder: V("find.hint"),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && t && n();
 				}
@@ -574,25 +574,25 @@ function ci() {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: R("find.go")
+				children: V("find.go")
 			})
 		]
 	});
 }
 function li({ finds: e }) {
-	let t = z.some((e) => O.value[e]), n = t && _(A, {
-		onClick: () => F(Object.fromEntries(z.map((e) => [e, ""])), { step: !0 }),
-		children: R("filter.allAway")
+	let t = H.some((e) => k.value[e]), n = t && _(A, {
+		onClick: () => F(Object.fromEntries(H.map((e) => [e, ""])), { step: !0 }),
+		children: V("filter.allAway")
 	});
-	if (G(O.value)) return _(Q, {
-		title: R("finds.backwards"),
-		how: R("finds.backwardsHow"),
+	if (on(k.value)) return _(Q, {
+		title: V("finds.backwards"),
+		how: V("finds.backwardsHow"),
 		more: n
 	});
 	if (e.state.value === "refused") {
-		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = R("finds.refusedHow", { detail: a((t || r).replace(/\.$/, "")) });
+		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = V("finds.refusedHow", { detail: a((t || r).replace(/\.$/, "")) });
 		return _(Q, {
-			title: R("finds.refused"),
+			title: V("finds.refused"),
 			how: i,
 			more: n
 		});
@@ -600,8 +600,8 @@ function li({ finds: e }) {
 	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
 	let r = t ? "none" : "empty";
 	return _(Q, {
-		title: R(`finds.${r}`),
-		how: R(`finds.${r}How`),
+		title: V(`finds.${r}`),
+		how: V(`finds.${r}How`),
 		more: n
 	});
 }
@@ -617,7 +617,7 @@ function Q({ title: e, how: t, more: n }) {
 	});
 }
 function ui({ finds: e }) {
-	let t = ce(null);
+	let t = D(null);
 	return j(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
@@ -630,7 +630,7 @@ function ui({ finds: e }) {
 		children: _(A, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: R("finds.more")
+			children: V("finds.more")
 		})
 	});
 }
@@ -640,7 +640,7 @@ var di = 50, ea = class {
 		h(this, "heads", S([])), h(this, "state", S("asks")), h(this, "refusal", S(null)), h(this, "isSlow", S(!1)), h(this, "asked", ""), h(this, "cursor", null), h(this, "turn", 0);
 	}
 	async search(e) {
-		let t = W(e).toString();
+		let t = an(e).toString();
 		t === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (this.asked = t, this.cursor = null, await this.load());
 	}
 	async more() {
@@ -652,7 +652,7 @@ var di = 50, ea = class {
 		this.state.value = "asks";
 		let n = Object.fromEntries(new URLSearchParams(this.asked));
 		try {
-			let r = await ot(() => C("GET /v1/records", { query: {
+			let r = await L(() => C("GET /v1/records", { query: {
 				...n,
 				limit: di,
 				cursor: t ?? void 0
@@ -665,7 +665,7 @@ var di = 50, ea = class {
 			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
 			if (!(t instanceof x) || e !== this.turn) return;
-			t.status === 401 && at(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
+			t.status === 401 && it(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
@@ -676,16 +676,16 @@ function ta({ head: e, name: t }) {
 	let n = c(!1), r = () => n.value = !1;
 	return _(P, { children: [_(A, {
 		bare: !0,
-		icon: E,
+		icon: O,
 		onClick: () => n.value = !0,
-		children: R("contacts.open")
-	}), n.value && _(I, {
+		children: V("contacts.open")
+	}), n.value && _(z, {
 		summary: {
 			contact_id: e.contact_id,
 			names: [t],
 			identifiers: []
 		},
-		actions: _(nn, {
+		actions: _(lt, {
 			session: e.session,
 			name: t,
 			isOnChannel: !!e.channel
@@ -741,7 +741,7 @@ function ia({ session: e }) {
 	let i = () => r.value += 1, { value: a } = t;
 	return _("section", {
 		class: "sheet",
-		"aria-label": R("sheet.title"),
+		"aria-label": V("sheet.title"),
 		children: a ? _(aa, {
 			read: a,
 			onAgain: i
@@ -753,26 +753,26 @@ function ia({ session: e }) {
 					bare: !0,
 					class: "back",
 					onClick: () => F({ session: "" }),
-					children: R("sheet.back")
+					children: V("sheet.back")
 				}),
-				_("p", { children: R(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				_("p", { children: V(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
 				n.value === "silent" && _(A, {
 					onClick: i,
-					children: R("sheet.again")
+					children: V("sheet.again")
 				})
 			]
 		})
 	});
 }
 function aa({ read: { head: e, model: t, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: c, service: l, state: u } = e, d = ra(t.events.value), m = cr(e, d.nick) || R("finds.customer"), h = c ? T(c) : N(l);
+	let { session: a, started: o, queue: c, service: l, state: u } = e, d = ra(t.events.value), m = cr(e, d.nick) || V("finds.customer"), h = c ? E(c) : N(l);
 	return _(P, { children: [
 		_("header", { children: [
 			_(A, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: R("sheet.back"),
+				iconLabel: V("sheet.back"),
 				onClick: () => F({ session: "" }),
 				children: _(s, { class: "back-arrow" })
 			}),
@@ -781,7 +781,7 @@ function aa({ read: { head: e, model: t, at: r }, onAgain: i }) {
 				dir: "auto",
 				children: m
 			}),
-			_(L, { channel: e.channel }),
+			_(B, { channel: e.channel }),
 			_("span", {
 				class: "soft cut grow",
 				children: [
@@ -790,18 +790,18 @@ function aa({ read: { head: e, model: t, at: r }, onAgain: i }) {
 					n(o)
 				].join(", ")
 			}),
-			k() && D.value && _(ta, {
+			le() && ce.value && _(ta, {
 				head: e,
 				name: m
 			}),
 			_(w, {
-				label: R("save.title"),
-				icon: ct,
+				label: V("save.title"),
+				icon: R,
 				worded: !0,
 				children: ["json", "xml"].map((e) => _(A, {
 					bare: !0,
 					onClick: () => void ai(a, e).catch(i),
-					children: R("save.one", { kind: e.toUpperCase() })
+					children: V("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
@@ -813,18 +813,18 @@ function aa({ read: { head: e, model: t, at: r }, onAgain: i }) {
 			class: "notice",
 			children: [_("span", {
 				class: "grow",
-				children: R("sheet.open", { time: f(r) })
+				children: V("sheet.open", { time: f(r) })
 			}), _(A, {
 				small: !0,
 				onClick: i,
-				children: R("sheet.reread")
+				children: V("sheet.reread")
 			})]
 		}),
-		_(tn, { model: t })
+		_(dt, { model: t })
 	] });
 }
 function oa({ head: e, all: t }) {
-	let n = (e) => e.map((e) => a(y(e))).join(", "), r = t.coaches.length ? R("sum.coached", {
+	let n = (e) => e.map((e) => a(y(e))).join(", "), r = t.coaches.length ? V("sum.coached", {
 		agents: n(t.agents),
 		coaches: n(t.coaches)
 	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), s = [
@@ -832,31 +832,31 @@ function oa({ head: e, all: t }) {
 		["sum.talked", t.talked === null ? "" : o(t.talked)],
 		["sum.result", b(e.disposition ?? t.result)],
 		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(le).join(", ")],
+		["sum.tags", (e.tags ?? []).map(se).join(", ")],
 		["sum.person", i.map(([, e]) => a(e)).join(", ")]
 	];
 	return s.every(([, e]) => !e) ? null : _("dl", {
 		class: "figures",
-		children: s.filter(([, e]) => e).map(([e, t]) => _("div", { children: [_("dt", { children: R(e) }), _("dd", {
+		children: s.filter(([, e]) => e).map(([e, t]) => _("div", { children: [_("dt", { children: V(e) }), _("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
 function sa({ who: e }) {
-	let t = it(() => new se(e, {
-		store: new st("sessionStorage", "holdfast.history."),
+	let t = I(() => new oe(e, {
+		store: new at("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
 		onConnect: () => void tt()
-	}), []), n = it(() => new ea(), []);
+	}), []), n = I(() => new ea(), []);
 	j(() => (t.start(), () => t.stop()), []), v(() => {
-		G(O.value) || n.search(O.value);
+		on(k.value) || n.search(k.value);
 	});
-	let r = O.value.session ?? "";
+	let r = k.value.session ?? "";
 	return _(nt, {
 		page: "history",
 		socket: t,
-		status: _("span", { children: R("status.zone", { zone: function() {
+		status: _("span", { children: V("status.zone", { zone: function() {
 			let e = new Intl.DateTimeFormat(l.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
@@ -865,7 +865,7 @@ function sa({ who: e }) {
 			children: [
 				_("h1", {
 					class: "unseen",
-					children: R("title")
+					children: V("title")
 				}),
 				_(si, { finds: n }),
 				_(ia, { session: r })
@@ -878,7 +878,7 @@ var $ = document.getElementById("page");
 await de(navigator.languages, t), $ && re(_(
 	// src/history/History.tsx
 	function() {
-		let e = oe.value;
+		let e = T.value;
 		return e ? _(sa, { who: e }, e.agent) : _(ne, {});
 	},
 	{}

@@ -1113,13 +1113,13 @@ var B = di(he, ra), ia = [
 	"gigabyte"
 ];
 function aa(e) {
-	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
+	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
 		unit: ia[t] ?? "byte",
-		unitDisplay: "short",
+		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(ci.value, r).format(n);
+	return new Intl.NumberFormat(ci.value, i).format(n);
 }
 // src/i18n/errors.ts
 var oa = {
@@ -1317,53 +1317,53 @@ var to = {
 	"refused.levelTooLow": "This feature is not enabled on the server."
 }, no = ["en", "de"], H = di(to, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
-function U(e, t = e) {
+function ro(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var ro = (e) => e.replace(/`([^`]*)`/g, "“$1”"), io = import.meta.url, W = new URL("..", io);
-function G() {
+var io = (e) => e.replace(/`([^`]*)`/g, "“$1”"), ao = import.meta.url, U = new URL("..", ao);
+function W() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ao = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), oo = (e) => new Promise((t) => setTimeout(t, e)), so = {
+var oo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), so = (e) => new Promise((t) => setTimeout(t, e)), co = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (so.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (co.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + so.skew;
+		return Date.now() + co.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - so.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - co.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function co(e) {
+function lo(e) {
 	"@babel/helpers - typeof";
-	return co = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return lo = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, co(e);
+	}, lo(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function lo(e, t) {
-	if (co(e) != "object" || !e) return e;
+function uo(e, t) {
+	if (lo(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (co(r) != "object") return r;
+		if (lo(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function K(e, t, n) {
+function G(e, t, n) {
 	return (t = function(e) {
-		var t = lo(e, "string");
-		return co(t) == "symbol" ? t : t + "";
+		var t = uo(e, "string");
+		return lo(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1372,23 +1372,23 @@ function K(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var uo = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
+var fo = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), K(this, "status", void 0), K(this, "code", void 0), K(this, "details", void 0), K(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return uo(this.status);
+		return fo(this.status);
 	}
 };
-function fo(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, W);
+function po(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, U);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function po(e, t = {}) {
+async function mo(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(fo(s, t), {
+		c = await fetch(po(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1399,9 +1399,9 @@ async function po(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new q(0);
+		throw new K(0);
 	}
-	so.sync(c.headers.get("Date"));
+	co.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1410,35 +1410,35 @@ async function po(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new q(c.status, u, c.headers.get("Retry-After"));
+	throw new K(c.status, u, c.headers.get("Retry-After"));
 }
-async function mo(e, t = () => {}) {
+async function ho(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof q) || !e.retryable) throw e;
-		t(e), await oo(Math.max(e.retryAfterMs, ao(n)));
+		if (!(e instanceof K) || !e.retryable) throw e;
+		t(e), await so(Math.max(e.retryAfterMs, oo(n)));
 	}
 }
 // src/transport/socket.ts
-var ho = {
+var go = {
 	visible: 1500,
 	hidden: 25e3
-}, go = {
+}, _o = {
 	first: 2e3,
 	longest: 16e3
-}, _o = {
+}, es = {
 	after: 15e3,
 	longest: 3e3
-}, es = class {
+}, ts = class {
 	constructor(e) {
-		K(this, "lastReceivedAt", 0), K(this, "options", void 0), K(this, "socket", null), K(this, "opened", !1), K(this, "stopped", !1), K(this, "attempt", 0), K(this, "lastActiveAt", Date.now()), K(this, "pingSentAt", 0), K(this, "pongTimeout", go.first), K(this, "pingTimer", void 0), K(this, "connectTimer", void 0), K(this, "retryTimer", null), K(this, "wake", () => {
+		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", _o.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ho[document.visibilityState] && this.probe();
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > go[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1455,7 +1455,7 @@ var ho = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(go.longest, this.pongTimeout * 2), this.drop());
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(_o.longest, this.pongTimeout * 2), this.drop());
 		}, this.pongTimeout);
 	}
 	reconnect() {
@@ -1463,7 +1463,7 @@ var ho = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), W);
+		let e = new URL(this.options.path(), U);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1471,7 +1471,7 @@ var ho = {
 		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < go.first && (this.pongTimeout = go.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < _o.first && (this.pongTimeout = _o.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
@@ -1488,20 +1488,20 @@ var ho = {
 		return this.options.busy?.() ?? !1;
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > _o.after ? Math.random() * _o.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > es.after ? Math.random() * es.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ao(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), oo(this.attempt) + this.idleDelay()));
 	}
-}, ts = 3e3, ns = (e) => `${e.seq} ${e.at} ${e.type}`, rs = 0;
-function is() {
-	return rs = Math.max(rs + 1, Date.now() * 1e3);
+}, ns = 3e3, rs = (e) => `${e.seq} ${e.at} ${e.type}`, is = 0;
+function as() {
+	return is = Math.max(is + 1, Date.now() * 1e3);
 }
-var as = class {
+var os = class {
 	constructor(e) {
-		K(this, "seq", 0), K(this, "outbox", void 0), K(this, "live", !1), K(this, "options", void 0), K(this, "knownSeq", void 0), K(this, "inFlight", null), K(this, "fingerprints", new Map()), K(this, "unverified", !1), K(this, "verifyFailed", !1), K(this, "verifyTimer", void 0), K(this, "slowTimer", void 0), this.options = e;
+		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1512,22 +1512,22 @@ var as = class {
 		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ns(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === rs(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, ns(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, rs(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? G()
+			id: e.id ?? W()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: is(),
+			n: as(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1537,7 +1537,7 @@ var as = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, ts), this.sendNext();
+		}, ns), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1556,7 +1556,14 @@ var as = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		uo(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		fo(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+	}
+	end() {
+		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
+			id: e.id,
+			status: 410,
+			code: "session_closed"
+		});
 	}
 	rewind() {
 		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1589,7 +1596,7 @@ var as = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function os(e, t) {
+function ss(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1598,7 +1605,7 @@ function os(e, t) {
 	return !0;
 }
 // src/transport/store.ts
-function ss() {
+function cs() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1610,14 +1617,14 @@ function ss() {
 		}
 	};
 }
-var cs = class {
+var ls = class {
 	constructor(e, t) {
-		K(this, "prefix", void 0), K(this, "area", void 0), this.prefix = t;
+		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = ss();
+			n = cs();
 		}
 		this.area = n;
 	}
@@ -1639,16 +1646,16 @@ var cs = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, ls = new cs("sessionStorage", "holdfast.desk."), us = new cs("localStorage", "holdfast."), J = I(ls.get("me")), ds = rr(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), fs = rr(() => J.value?.roles?.includes("admin") ?? !1), ps = I(), ms = (e, t) => po(e, {
-	token: J.peek()?.token,
+}, us = new ls("sessionStorage", "holdfast.desk."), ds = new ls("localStorage", "holdfast."), q = I(us.get("me")), fs = rr(() => q.value?.roles?.includes("supervisor") ?? q.value !== null), ps = rr(() => q.value?.roles?.includes("admin") ?? !1), ms = I(), hs = (e, t) => mo(e, {
+	token: q.peek()?.token,
 	...t
-}), hs = ms, gs = ((e, t) => mo(() => ms(e, t)));
+}), J = hs, gs = ((e, t) => ho(() => hs(e, t)));
 function _s() {
-	let e = us.get("device") ?? `desk-${G().slice(0, 8)}`;
-	return us.set("device", e), e;
+	let e = ds.get("device") ?? `desk-${W().slice(0, 8)}`;
+	return ds.set("device", e), e;
 }
 async function ec(e, t) {
-	nc(await hs("POST /v1/sign-in", { body: {
+	nc(await J("POST /v1/sign-in", { body: {
 		agent: e,
 		password: t,
 		device: _s()
@@ -1662,46 +1669,46 @@ function tc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 		roles: r,
 		expires_at: i
 	}));
-	return ls.set("me", a), a;
+	return us.set("me", a), a;
 }
 function nc(e) {
 	let t = tc(e);
-	ps.value = void 0, J.value = t;
+	ms.value = void 0, q.value = t;
 }
 function rc(e) {
-	ls.remove("me"), ps.value = e, J.value = null;
+	us.remove("me"), ms.value = e, q.value = null;
 }
 var ic = "sign_out_unconfirmed", ac = 6;
 async function oc() {
-	let { value: e } = J;
-	if (rc(), us.set("signedOut", !0), e) {
-		for (let t = 0; t < ac && !J.peek(); t += 1) try {
-			await hs("POST /v1/sign-out", {
+	let { value: e } = q;
+	if (rc(), ds.set("signedOut", !0), e) {
+		for (let t = 0; t < ac && !q.peek(); t += 1) try {
+			await J("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
 			});
 			return;
 		} catch (e) {
-			if (e instanceof q && e.status === 401) return;
-			await oo(ao(t));
+			if (e instanceof K && e.status === 401) return;
+			await so(oo(t));
 		}
-		J.peek() || (ps.value = ic);
+		q.peek() || (ms.value = ic);
 	}
 }
 // src/staff/choices.ts
 var Y = I(null);
 async function sc() {
 	try {
-		Y.value = await hs("GET /v1/choices", {});
+		Y.value = await J("GET /v1/choices", {});
 	} catch (e) {
-		e instanceof q && e.status === 404 && (Y.value = null);
+		e instanceof K && e.status === 404 && (Y.value = null);
 	}
 	return Y.value !== null;
 }
-var cc = (e) => U(e, Y.value?.queues.find((t) => t.queue === e)?.title), lc = (e) => U(e, Y.value?.services.find((t) => t.service === e)?.title), X = (e) => Y.value?.agents.find((t) => t.agent === e)?.nick || e, uc = (e) => U(e), dc = (e) => Y.value?.services.find((t) => t.service === e), fc = () => Y.value?.contacts === !0, pc = (e) => Y.value?.channels?.find((t) => t.channel === e), mc = (e) => U(e, pc(e)?.title), hc = (e, t) => U(e, dc(t)?.steps?.find((t) => t.step === e)?.title), gc = (e) => U(e, Y.value?.tags?.find((t) => t.tag === e)?.title), _c = (e) => (Y.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), el = (e = {}) => Object.entries(e).map(([e, t]) => `${U(e)} ${t}`).join(", "), tl = I([]);
+var cc = (e) => ro(e, Y.value?.queues.find((t) => t.queue === e)?.title), lc = (e) => ro(e, Y.value?.services.find((t) => t.service === e)?.title), X = (e) => Y.value?.agents.find((t) => t.agent === e)?.nick || e, uc = (e) => ro(e), dc = (e) => Y.value?.services.find((t) => t.service === e), fc = () => Y.value?.contacts === !0, pc = (e) => Y.value?.channels?.find((t) => t.channel === e), mc = (e) => ro(e, pc(e)?.title), hc = (e, t) => ro(e, dc(t)?.steps?.find((t) => t.step === e)?.title), gc = (e) => ro(e, Y.value?.tags?.find((t) => t.tag === e)?.title), _c = (e) => (Y.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), el = (e = {}) => Object.entries(e).map(([e, t]) => `${ro(e)} ${t}`).join(", "), tl = I([]);
 function nl(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? U(e, tl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? H("workbin.own") : H("workbin.personal", { name: X(t) });
+	return t === void 0 ? ro(e, tl.value.find((t) => t.workbin === e)?.title) : t === q.value?.agent ? H("workbin.own") : H("workbin.personal", { name: X(t) });
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var rl = Symbol.for("pv"), il = 0;
@@ -1953,11 +1960,11 @@ function cf(e, t) {
 	return n;
 }
 // src/staff/time.ts
-var lf = 5e3, uf = I(so.now()), df = I(!0), ff = I(so.now());
+var lf = 5e3, uf = I(co.now()), df = I(!0), ff = I(co.now());
 function pf(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		df.value = Date.now() - (n || t) < lf, n && (ff.value = n + so.skew), df.value && (uf.value = so.now());
+		df.value = Date.now() - (n || t) < lf, n && (ff.value = n + co.skew), df.value && (uf.value = co.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
@@ -2087,9 +2094,9 @@ function np(e) {
 	return t ? H(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || sa(e);
 }
 // src/staff/requests.ts
-var rp = (e, t = np) => e instanceof q ? t(e.details) : String(e), ip = class {
+var rp = (e, t = np) => e instanceof K ? t(e.details) : String(e), ip = class {
 	constructor(e) {
-		K(this, "data", I(null)), K(this, "problem", I(null)), K(this, "read", void 0), K(this, "generation", 0), this.read = e;
+		G(this, "data", I(null)), G(this, "problem", I(null)), G(this, "read", void 0), G(this, "generation", 0), this.read = e;
 	}
 	async load() {
 		this.generation += 1;
@@ -2100,12 +2107,12 @@ var rp = (e, t = np) => e instanceof q ? t(e.details) : String(e), ip = class {
 			this.data.value = t, this.problem.value = null;
 			return;
 		} catch (n) {
-			if (!(n instanceof q)) throw n;
+			if (!(n instanceof K)) throw n;
 			if (!n.retryable) {
 				e === this.generation && (this.problem.value = n);
 				return;
 			}
-			await oo(Math.max(n.retryAfterMs, ao(t)));
+			await so(Math.max(n.retryAfterMs, oo(t)));
 		}
 	}
 	cancel() {
@@ -2141,7 +2148,7 @@ function sp(e) {
 // src/conversation/composer/typing.ts
 var cp = 1e3, lp = 5e3, up = class {
 	constructor(e) {
-		K(this, "notify", void 0), K(this, "sentAt", -1e3), K(this, "isOn", !1), K(this, "idleTimer", void 0), K(this, "sendTimer", void 0), this.notify = e;
+		G(this, "notify", void 0), G(this, "sentAt", -1e3), G(this, "isOn", !1), G(this, "idleTimer", void 0), G(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
@@ -2207,7 +2214,7 @@ function fp(e) {
 	});
 }
 // src/conversation/composer/draft.ts
-var pp = new Map(), mp = new cs("sessionStorage", "holdfast.tab.");
+var pp = new Map(), mp = new ls("sessionStorage", "holdfast.tab.");
 function hp(e, t) {
 	let n = e.prefix + t, r = pp.get(n);
 	if (r) return r;
@@ -2273,11 +2280,11 @@ function pm(e) {
 var mm = I(null), hm = 8, gm;
 async function _m() {
 	for (let e = 0; e < hm && !mm.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, W).href;
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, U).href;
 		try {
 			mm.value = await import(t);
 		} catch {
-			await oo(ao(e));
+			await so(oo(e));
 		}
 	}
 	gm = void 0;
@@ -2741,9 +2748,9 @@ function fg({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 	});
 }
 // src/conversation/files/files.ts
-var pg = 4, mg = 24e4, hg = po, gg = class {
+var pg = 4, mg = 24e4, hg = mo, gg = class {
 	constructor(e, t, n = "") {
-		K(this, "uploads", I([])), K(this, "limits", I(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		G(this, "uploads", I([])), G(this, "limits", I(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2755,7 +2762,7 @@ var pg = 4, mg = 24e4, hg = po, gg = class {
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: G(),
+			id: W(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2769,7 +2776,7 @@ var pg = 4, mg = 24e4, hg = po, gg = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: G(),
+			id: W(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2782,7 +2789,7 @@ var pg = 4, mg = 24e4, hg = po, gg = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: G(),
+			id: W(),
 			sent: 0
 		})), this.run();
 	}
@@ -2798,7 +2805,7 @@ var pg = 4, mg = 24e4, hg = po, gg = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), W).href
+			url: new URL(e.url.slice(1), U).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
@@ -2824,10 +2831,10 @@ var pg = 4, mg = 24e4, hg = po, gg = class {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
 				let n = await this.post(t), r = n?.code === "no_file_store" || e >= pg && !!n?.status;
-				n && uo(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				n && fo(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await oo(Math.max(n.retry_ms ?? 0, ao(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await so(Math.max(n.retry_ms ?? 0, oo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2838,7 +2845,7 @@ var pg = 4, mg = 24e4, hg = po, gg = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, W)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, U)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
@@ -2865,9 +2872,9 @@ function _g(e) {
 // src/conversation/model.ts
 var e_ = 30, t_ = 8e3, n_ = 9e5, r_ = class {
 	constructor(e) {
-		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", I([])), K(this, "parties", I(new Map())), K(this, "outbox", I([])), K(this, "typists", I(new Map())), K(this, "answers", I(new Map())), K(this, "originals", I(new Map())), K(this, "read", I(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
+		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", I([])), G(this, "parties", I(new Map())), G(this, "outbox", I([])), G(this, "typists", I(new Map())), G(this, "answers", I(new Map())), G(this, "originals", I(new Map())), G(this, "read", I(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "originalTimers", new Map()), G(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new gg(t, e.token, e.through) : null, this.thread = new as({
+		this.options = e, this.session = t, this.files = e.token ? new gg(t, e.token, e.through) : null, this.thread = new os({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2881,7 +2888,7 @@ var e_ = 30, t_ = 8e3, n_ = 9e5, r_ = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || os(this.thread, e);
+		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || ss(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -3414,19 +3421,21 @@ function d1({ model: e, events: t = e.events, Row: n = f1, describe: r = c_, whi
 		r,
 		c,
 		g
-	]), v = _.value.slice(-h.value), y = v.length < _.value.length, b = () => {
+	]), v = N(() => rr(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, y = _.value.slice(-h.value), b = y.length < _.value.length, x = () => {
 		let { current: e } = d;
 		e && f.current && (e.scrollTop = e.scrollHeight);
-	}, x = () => {
+	}, S = () => {
 		let { current: e } = d;
-		e && y && (m.current = e.scrollHeight - e.scrollTop, h.value += l1);
+		e && b && (m.current = e.scrollHeight - e.scrollTop, h.value += l1);
 	};
 	return lt(() => {
 		d.current && m.current && (d.current.scrollTop = d.current.scrollHeight - m.current), m.current = 0;
-	}, [h.value]), lt(b), lt(() => void (mm.peek() ? Promise.resolve() : gm ??= _m()), []), j(() => {
+	}, [h.value]), lt(() => {
+		v && (f.current = !0);
+	}, [v]), lt(x), lt(() => void (mm.peek() ? Promise.resolve() : gm ??= _m()), []), j(() => {
 		let { current: e } = d;
 		if (!e) return;
-		let t = new ResizeObserver(b);
+		let t = new ResizeObserver(x);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
@@ -3439,7 +3448,7 @@ function d1({ model: e, events: t = e.events, Row: n = f1, describe: r = c_, whi
 			let t = e.scrollTop < p.current;
 			p.current = e.scrollTop;
 			let n = e.scrollHeight - e.scrollTop - e.clientHeight < u1;
-			f.current = n || f.current && !t, e.scrollTop < u1 ? x() : f.current && h.value > l1 && (h.value = l1);
+			f.current = n || f.current && !t, e.scrollTop < u1 ? S() : f.current && h.value > l1 && (h.value = l1);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3447,10 +3456,10 @@ function d1({ model: e, events: t = e.events, Row: n = f1, describe: r = c_, whi
 		children: Z("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
-				y && Z("button", {
+				b && Z("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: x,
+					onClick: S,
 					children: B("talk.earlier")
 				}),
 				Z("div", {
@@ -3459,7 +3468,7 @@ function d1({ model: e, events: t = e.events, Row: n = f1, describe: r = c_, whi
 					role: "log",
 					"aria-label": B("talk.messages"),
 					"aria-relevant": "additions",
-					children: v.map((t) => Z(n, {
+					children: y.map((t) => Z(n, {
 						row: t,
 						model: e,
 						whisper: i,
@@ -3621,7 +3630,7 @@ var f0 = ["offered", "assigned"], p0 = (e, t) => {
 };
 function m0({ by: e, by_staff: t, by_integration: n }, r) {
 	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? X(t) : n);
-	return [a !== "flow" && o && R(o), H(`role.${a}`)].filter(Boolean).join(" · ");
+	return [a !== "flow" && (a !== "customer" || o !== "Customer") && o && R(o), H(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/parts/Menu.tsx
 var h0 = 4, g0 = 8;
@@ -3856,7 +3865,7 @@ var uv = [
 		page: "watch",
 		icon: cl,
 		word: "page.watch",
-		isShown: () => ds.value
+		isShown: () => fs.value
 	},
 	{
 		page: "history",
@@ -3867,9 +3876,9 @@ var uv = [
 		page: "responses",
 		icon: pu,
 		word: "page.responses",
-		isShown: () => ds.value || fs.value
+		isShown: () => fs.value || ps.value
 	}
-], dv = (e) => new URL(e || ".", W).href, fv = "holdfast-desk", pv = "holdfast-beside", mv = (e, t) => ({
+], dv = (e) => new URL(e || ".", U).href, fv = "holdfast-desk", pv = "holdfast-beside", mv = (e, t) => ({
 	href: `${dv(t)}${t === "" ? "#" : ""}`,
 	target: e === t ? void 0 : e === "" ? pv : t === "" ? fv : void 0
 });
@@ -3928,7 +3937,7 @@ function gv({ state: e }) {
 	})] });
 }
 function _v() {
-	let e = J.value?.nick ?? J.value?.agent ?? "";
+	let e = q.value?.nick ?? q.value?.agent ?? "";
 	return Z("div", {
 		class: "self",
 		children: [Z("button", {
@@ -3968,7 +3977,7 @@ function iy(e) {
 	});
 }
 // src/staff/sso/flow.ts
-var ay = 45e3, oy = 1e3, sy = () => hs("GET /v1/sign-in", { timeoutMs: ay });
+var ay = 45e3, oy = 1e3, sy = () => J("GET /v1/sign-in", { timeoutMs: ay });
 async function cy(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
@@ -3976,13 +3985,13 @@ async function cy(e) {
 async function ly(e) {
 	if (!isSecureContext) return { reason: "insecure" };
 	if (ny()) return uy(e);
-	let t = await dy(e, G());
-	return "reason" in t ? t : (ls.set("sso", t.pending), location.assign(t.url), null);
+	let t = await dy(e, W());
+	return "reason" in t ? t : (us.set("sso", t.pending), location.assign(t.url), null);
 }
 async function uy(e) {
 	let t = ry();
 	if (!t) return { reason: "blocked" };
-	let n = await dy(e, ey + G());
+	let n = await dy(e, ey + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
 	let r = await iy(t);
@@ -3993,7 +4002,7 @@ async function dy(e, t) {
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
-	let [i, a] = [G(), G() + G()], o = {
+	let [i, a] = [W(), W() + W()], o = {
 		provider: e,
 		issuer: r.issuer,
 		state: t,
@@ -4003,13 +4012,13 @@ async function dy(e, t) {
 	}, s = new URL(r.authorize), c = {
 		response_type: "code",
 		client_id: r.client,
-		redirect_uri: W.href,
+		redirect_uri: U.href,
 		scope: r.scope,
 		state: t,
 		nonce: i,
 		code_challenge: await cy(a),
 		code_challenge_method: "S256",
-		...us.get("signedOut") ? { max_age: "0" } : {}
+		...ds.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
 	return {
@@ -4023,10 +4032,10 @@ async function fy() {
 		let t = window.opener;
 		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
 	}(e)) return;
-	let t = ls.get("sso");
-	ls.remove("sso"), history.replaceState(null, "", t?.page ?? W.href);
+	let t = us.get("sso");
+	us.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
 	let n = await py(e, t, tc);
-	n && ls.set("ssoFailure", n), location.reload();
+	n && us.set("ssoFailure", n), location.reload();
 }
 async function py(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
@@ -4037,21 +4046,21 @@ async function py(e, t, n) {
 		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, oy)
 	};
 	try {
-		return n(await hs("POST /v1/sign-in", {
+		return n(await J("POST /v1/sign-in", {
 			body: {
 				provider: r,
 				code: c,
 				verifier: a,
 				nonce: o,
-				redirect: W.href,
+				redirect: U.href,
 				device: _s()
 			},
 			timeoutMs: ay
-		})), us.remove("signedOut"), null;
+		})), ds.remove("signedOut"), null;
 	} catch (e) {
-		return !(e instanceof q) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: ro(e.message)
+			detail: io(e.message)
 		};
 	}
 }
@@ -4114,16 +4123,16 @@ function t2() {
 	}) : Z(n2, {});
 }
 function n2() {
-	let e = L(us.get("methods")), t = L(null);
+	let e = L(ds.get("methods")), t = L(null);
 	j(() => {
 		t.value = _y(function() {
-			let e = ls.get("ssoFailure");
-			return ls.remove("ssoFailure"), e;
-		}()), mo(sy).then((t) => {
-			us.set("methods", t), e.value = t;
+			let e = us.get("ssoFailure");
+			return us.remove("ssoFailure"), e;
+		}()), ho(sy).then((t) => {
+			ds.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = ps.value, i = r && (r === "sign_out_unconfirmed" ? gy("unconfirmed") : np({ code: r })), a = Z(r2, {
+	let n = e.value?.providers ?? [], r = ms.value, i = r && (r === "sign_out_unconfirmed" ? gy("unconfirmed") : np({ code: r })), a = Z(r2, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -4158,7 +4167,7 @@ function r2({ isMain: e, onTrouble: t }) {
 		try {
 			await ec(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof q) || e.status === 0 ? H("signIn.silent") : np(e.details)), n.value = !1;
+			t(!(e instanceof K) || e.status === 0 ? H("signIn.silent") : np(e.details)), n.value = !1;
 		}
 	};
 	return Z("form", {
@@ -4200,9 +4209,9 @@ var i2 = {
 	retry: 6e4
 }, a2 = 2 ** 31 - 1, o2 = class {
 	constructor(e, t) {
-		K(this, "state", I("connecting")), K(this, "models", I(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new es({
+		G(this, "state", I("connecting")), G(this, "models", I(new Map())), G(this, "options", void 0), G(this, "socket", void 0), G(this, "renewTimer", void 0), G(this, "resumedByServer", new Set()), G(this, "unopened", new Set()), this.options = t, this.socket = new ts({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-			token: () => J.value?.token ?? e.token,
+			token: () => q.value?.token ?? e.token,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect(),
 			onDisconnect: () => {
@@ -4237,8 +4246,8 @@ var i2 = {
 		let a = new r_({
 			session: e,
 			store: this.options.store,
-			isMe: (e) => e.agent === J.value?.agent,
-			token: () => J.peek()?.token ?? "",
+			isMe: (e) => e.agent === q.value?.agent,
+			token: () => q.peek()?.token ?? "",
 			transmit: (t) => void this.socket.send({
 				...t,
 				session: e
@@ -4288,8 +4297,8 @@ var i2 = {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && J.value && (nc({
-			...J.value,
+		e.token && q.value && (nc({
+			...q.value,
 			...e.token
 		}), this.scheduleRenewal());
 		let t = e.session ?? e.ack?.session ?? e.refused?.session;
@@ -4298,9 +4307,9 @@ var i2 = {
 	async isStillSignedIn(e) {
 		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
 		try {
-			await hs("GET /v1/agents/me", {});
+			await J("GET /v1/agents/me", {});
 		} catch (e) {
-			return !(e instanceof q) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof K) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
@@ -4309,22 +4318,22 @@ var i2 = {
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
-		let e = Date.parse(J.value?.expires_at ?? "");
+		let e = Date.parse(q.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
 		let t = e - Date.now(), n = Math.min(a2, Math.max(0, t - Math.min(i2.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
-		let { value: e } = J;
+		let { value: e } = q;
 		if (e) {
 			try {
 				nc({
 					...e,
-					...await hs("POST /v1/agents/me/token", { body: {} })
+					...await J("POST /v1/agents/me/token", { body: {} })
 				});
 			} catch (e) {
-				if (!(e instanceof q) || !e.retryable) return;
-				await oo(i2.retry);
+				if (!(e instanceof K) || !e.retryable) return;
+				await so(i2.retry);
 			}
 			this.scheduleRenewal();
 		}
@@ -4332,15 +4341,15 @@ var i2 = {
 };
 // src/staff/record.ts
 async function s2(e, t = "") {
-	let { events: n } = await hs("GET /v1/records/{session}/transcript", {
+	let { events: n } = await J("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
 	}), r = new r_({
 		session: e,
-		store: new cs("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === J.peek()?.agent,
-		token: () => J.peek()?.token ?? "",
+		store: new ls("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === q.peek()?.agent,
+		token: () => q.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
@@ -4362,4 +4371,4 @@ function u2(e, { step: t = !1 } = {}) {
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
 	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), l2.value = Object.fromEntries(n);
 }
-export { sf as $, cr as $n, pc as $t, rg as A, no as An, du as At, rp as B, V as Bn, pl as Bt, f1 as C, so as Cn, ou as Ct, i_ as D, oo as Dn, hu as Dt, s_ as E, G as En, tu as Et, ah as F, pa as Fn, _d as Ft, gf as G, R as Gn, sd as Gt, ap as H, B as Hn, nu as Ht, hp as I, eo as In, fu as It, ff as J, L as Jn, ml as Jt, ep as K, ci as Kn, iu as Kt, fp as L, fa as Ln, dl as Lt, tg as M, da as Mn, fl as Mt, th as N, ha as Nn, hl as Nt, dg as O, U as On, _l as Ot, rh as P, _a as Pn, td as Pt, mf as Q, rr as Qn, _c as Qt, sp as R, ua as Rn, gu as Rt, d1 as S, K as Sn, su as St, l_ as T, W as Tn, cl as Tt, np as U, z as Un, md as Ut, op as V, aa as Vn, fd as Vt, _f as W, di as Wn, _u as Wt, pf as X, cn as Xn, Z as Xt, df as Y, si as Yn, al as Yt, uf as Z, on as Zn, X as Zt, m0 as _, oc as _n, cu as _t, e2 as a, uc as an, lt as ar, eu as at, h1 as b, q as bn, pd as bt, dv as c, el as cn, O as cr, cd as ct, sv as d, tl as dn, gl as dt, mc as en, I as er, of as et, av as f, hs as fn, au as ft, tv as g, gs as gn, ad as gt, _0 as h, J as hn, uu as ht, o2 as i, cc as in, M as ir, ed as it, og as j, H as jn, gd as jt, sg as k, ro as kn, ru as kt, mv as l, gc as ln, me as lr, od as lt, rv as m, ds as mn, mu as mt, l2 as n, fc as nn, ut as nr, $ as nt, gv as o, dc as on, j as or, dd as ot, ov as p, fs as pn, lu as pt, hf as q, mi as qn, ud as qt, s2 as r, sc as rn, dt as rr, tf as rt, hv as s, lc as sn, S as sr, ef as st, u2 as t, Y as tn, N as tr, nf as tt, lv as u, nl as un, nd as ut, p0 as v, rc as vn, ul as vt, f_ as w, ao as wn, ld as wt, g1 as x, mo as xn, hd as xt, t0 as y, cs as yn, id as yt, ip as z, ga as zn, pu as zt };
+export { sf as $, cr as $n, pc as $t, rg as A, no as An, du as At, rp as B, V as Bn, pl as Bt, f1 as C, co as Cn, ou as Ct, i_ as D, so as Dn, hu as Dt, s_ as E, W as En, tu as Et, ah as F, pa as Fn, _d as Ft, gf as G, R as Gn, sd as Gt, ap as H, B as Hn, nu as Ht, hp as I, eo as In, fu as It, ff as J, L as Jn, ml as Jt, ep as K, ci as Kn, iu as Kt, fp as L, fa as Ln, dl as Lt, tg as M, da as Mn, fl as Mt, th as N, ha as Nn, hl as Nt, dg as O, ro as On, _l as Ot, rh as P, _a as Pn, td as Pt, mf as Q, rr as Qn, _c as Qt, sp as R, ua as Rn, gu as Rt, d1 as S, G as Sn, su as St, l_ as T, U as Tn, cl as Tt, np as U, z as Un, md as Ut, op as V, aa as Vn, fd as Vt, _f as W, di as Wn, _u as Wt, pf as X, cn as Xn, Z as Xt, df as Y, si as Yn, al as Yt, uf as Z, on as Zn, X as Zt, m0 as _, oc as _n, cu as _t, e2 as a, uc as an, lt as ar, eu as at, h1 as b, K as bn, pd as bt, dv as c, el as cn, O as cr, cd as ct, sv as d, tl as dn, gl as dt, mc as en, I as er, of as et, av as f, J as fn, au as ft, tv as g, gs as gn, ad as gt, _0 as h, q as hn, uu as ht, o2 as i, cc as in, M as ir, ed as it, og as j, H as jn, gd as jt, sg as k, io as kn, ru as kt, mv as l, gc as ln, me as lr, od as lt, rv as m, fs as mn, mu as mt, l2 as n, fc as nn, ut as nr, $ as nt, gv as o, dc as on, j as or, dd as ot, ov as p, ps as pn, lu as pt, hf as q, mi as qn, ud as qt, s2 as r, sc as rn, dt as rr, tf as rt, hv as s, lc as sn, S as sr, ef as st, u2 as t, Y as tn, N as tr, nf as tt, lv as u, nl as un, nd as ut, p0 as v, rc as vn, ul as vt, f_ as w, oo as wn, ld as wt, g1 as x, ho as xn, hd as xt, t0 as y, ls as yn, id as yt, ip as z, ga as zn, pu as zt };

@@ -1,6 +1,6 @@
 import { $n as e, An as t, B as n, Ct as r, D as i, En as a, G as o, Gn as s, H as c, Hn as l, I as u, In as d, Jn as f, L as p, Lt as m, Mn as h, Q as ee, Qn as g, Rt as te, Sn as _, St as ne, T as re, Tt as ie, U as v, Xt as y, Yn as b, Z as x, Zt as S, a as ae, bn as oe, c as se, cn as C, cr as ce, d as le, er as w, fn as ue, gn as T, gt as E, h as de, hn as et, i as tt, in as D, ir as O, kt as k, l as A, mn as nt, n as j, nn as M, nt as N, or as rt, p as it, q as P, qn as at, qt as ot, rn as F, rt as st, s as ct, sn as I, sr as L, t as R, tn as z, tr as lt, yn as ut } from "./shared.js";
 import { a as dt, c as B, d as en, f as V, i as tn, l as nn, m as H, n as rn, o as U, p as an, r as on, s as sn, t as cn, u as ln } from "./board.js";
-import { _ as W, n as un, t as dn } from "./channels.js";
+import { n as un, t as dn, v as W } from "./channels.js";
 // src/watch/board/Routing.tsx
 var er = 3e3;
 function tr({ session: e, name: t, onClose: r }) {

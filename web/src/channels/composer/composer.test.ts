@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ChannelCapabilities, ChannelChoice, Content } from "../../api/index.ts";
-import { addressOn, type Recipient, startableChannels } from "../contact/recipient.ts";
+import { addressOn, defaultChannel, type Recipient, startableChannels } from "../contact/recipient.ts";
 import { fallbackOf } from "./fallback.ts";
 import { obstacleOf, timeLeft } from "./limits.ts";
 import { defaultValue, fillTemplate, placeholderCount } from "./template.ts";
@@ -110,4 +110,13 @@ test("a new message can use channels that start, and those on which the person h
   };
   expect(startableChannels([sms, telegram, wechat], person).map((one) => addressOn(one, person))).toEqual(["+4930222", "77"]);
   expect(startableChannels(undefined, person)).toEqual([]);
+});
+
+test("a new message starts on the conversation's channel, or else on one that fits the person", () => {
+  const channels = ["open", "telegram", "whatsapp"].map((kind) => ({ channel: kind, kind }) as ChannelChoice);
+  const chosen = (known: Partial<Recipient>) => defaultChannel(channels, { name: "Kim", identifiers: [], ...known })?.channel;
+  const phone = { kind: "phone", scope: null, value: "+4930111", verified: false } as const;
+  expect(chosen({ channel: "telegram", identifiers: [phone] })).toBe("telegram");
+  expect(chosen({ channel: "", identifiers: [phone] })).toBe("whatsapp");
+  expect(chosen({ identifiers: [{ kind: "channel", scope: "telegram", value: "77", verified: true }] })).toBe("telegram");
 });

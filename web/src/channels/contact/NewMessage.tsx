@@ -15,7 +15,7 @@ import { isSms } from "../composer/sms.ts";
 import { filledTemplate, TemplateFields } from "../composer/Templates.tsx";
 import { defaultValue, placeholderCount } from "../composer/template.ts";
 import { tChannel } from "../i18n.ts";
-import { addressOn, type Recipient, startableChannels } from "./recipient.ts";
+import { addressOn, defaultChannel, type Recipient, startableChannels, takesPhone } from "./recipient.ts";
 
 /** Renders nothing if no channel can reach the person. */
 export function NewMessageButton({ recipient, onOpen }: { recipient: Recipient; onOpen: (recipient: Recipient) => void }) {
@@ -48,7 +48,7 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
   const text = useSignal("");
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot start two conversations. */
   const attempt = useRef({ body: "", key: "" });
-  const channel = channels.find((one) => one.channel === chosen.value) ?? channels[0];
+  const channel = channels.find((one) => one.channel === chosen.value) ?? defaultChannel(channels, recipient);
   if (!channel) return null;
   const send = async (fields: FormData) => {
     const message = fields.has("template") ? filledTemplate(fields) : { text: text.value.trim() };
@@ -60,7 +60,6 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
       onStarted(session);
     });
   };
-  const takesPhone = channel.kind === "whatsapp" || isSms(channel.kind);
   return (
     <FormDialog
       title={tChannel("new.title")}
@@ -81,7 +80,7 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
       />
       <Field
         name="to"
-        label={tChannel(takesPhone ? "new.phone" : "new.address")}
+        label={tChannel(takesPhone(channel) ? "new.phone" : "new.address")}
         value={typedAddresses.value[channel.channel] ?? addressOn(channel, recipient)}
         required
         dir="ltr"

@@ -1,10 +1,13 @@
 /** The channels on which staff can write to a person first, and the address on each. Pure. */
 
 import type { ChannelChoice, ContactIdentifier } from "../../api/index.ts";
+import { isSms } from "../composer/sms.ts";
 
 export interface Recipient {
   name: string;
   identifiers: readonly ContactIdentifier[];
+  /** The channel of the conversation that is shown. */
+  channel?: string;
 }
 
 const knownAddress = ({ channel }: ChannelChoice, { identifiers }: Recipient): string | undefined =>
@@ -19,3 +22,13 @@ export function addressOn(channel: ChannelChoice, recipient: Recipient): string 
   const phones = recipient.identifiers.filter(({ kind }) => kind === "phone");
   return knownAddress(channel, recipient) ?? (phones.find(({ verified }) => verified) ?? phones[0])?.value ?? "";
 }
+
+export const takesPhone = ({ kind }: ChannelChoice): boolean => kind === "whatsapp" || isSms(kind);
+
+/** The conversation's own channel, or else one for the person's phone number, or else one that they have used. */
+export const defaultChannel = (channels: readonly ChannelChoice[], recipient: Recipient): ChannelChoice | undefined =>
+  channels.find(({ channel }) => channel === recipient.channel) ??
+  channels.find((channel) => takesPhone(channel) && addressOn(channel, recipient)) ??
+  channels.find((channel) => knownAddress(channel, recipient)) ??
+  channels.find(takesPhone) ??
+  channels[0];

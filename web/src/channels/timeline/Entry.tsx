@@ -5,7 +5,7 @@ import { createContext } from "preact";
 import { useContext, useEffect } from "preact/hooks";
 import type { Event, FileNoticeEvent } from "../../api/index.ts";
 import { SharedFile } from "../../conversation/files/SharedFile.tsx";
-import type { ConversationModel } from "../../conversation/index.ts";
+import { type ConversationModel, Linked } from "../../conversation/index.ts";
 import { whisperLabel } from "../../conversation/staff.ts";
 import { type RowProps, TimelineRow } from "../../conversation/timeline/Timeline.tsx";
 import { fullTime, time } from "../../i18n/index.ts";
@@ -75,6 +75,7 @@ export function Entry(props: RowProps) {
           <Retract event={event} model={model} />
         )}
       </div>
+      {amendment.caption && <Caption text={amendment.caption} />}
       <div class="entry-notes">
         <Notes event={event} amendment={amendment} />
         {delivery && (
@@ -109,6 +110,20 @@ function StoredFile({ file, model, isGone }: { file: FileNoticeEvent; model: Con
     >
       {!isGone && file.mime.startsWith("audio/") && <Player model={model} seq={file.seq} name={file.name} />}
     </SharedFile>
+  );
+}
+
+function Caption({ text }: { text: string }) {
+  return (
+    <div class="entry-row">
+      <div class="message theirs customer">
+        <div class="what">
+          <p class="text" dir="auto">
+            <Linked text={text} />
+          </p>
+        </div>
+      </div>
+    </div>
   );
 }
 

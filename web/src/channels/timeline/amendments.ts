@@ -8,6 +8,8 @@ import type { AttachmentFailure, Event, EventOf, FileNoticeEvent } from "../../a
 
 export interface Amendment {
   isEdited?: boolean;
+  /** The text that an edit added to a file. */
+  caption?: string;
   isRetracted?: boolean;
   /** One emoji per party. */
   reactions?: ReadonlyMap<number | undefined, string>;
@@ -38,7 +40,8 @@ export function amend(events: readonly Event[]): Amended {
     if (event.type === "message_edited") {
       const message = bySeq.get(event.of);
       if (message?.type === "message") bySeq.set(event.of, { ...message, text: event.text });
-      note(event.of, { isEdited: true });
+      else note(placeOf(event.of), { caption: event.text });
+      note(placeOf(event.of), { isEdited: true });
     } else if (event.type === "message_deleted" && event.retracted) note(event.of, { isRetracted: true });
     else if (event.type === "message_deleted") {
       const seq = placeOf(event.of);

@@ -107,3 +107,16 @@ test("the timeline shows a pending file, a skipped message and a reason that it 
   );
   expect(root.querySelector("button")).toBeNull();
 });
+
+test("a caption that an edit adds to a file is shown until the file is unsent", () => {
+  const store = new Store("sessionStorage", "test.");
+  const model = new ConversationModel({ session: "s", store, isMe: () => false, transmit: () => {}, reconnect: () => {} });
+  const shown = (...more: object[]) => {
+    model.events.value = journal(pending, { type: "message_edited", of: 1, text: "My invoice" }, ...more);
+    const root = document.createElement("div");
+    render(<StaffTimeline model={model} />, root);
+    return root.textContent;
+  };
+  expect(shown()).toContain("My invoice");
+  expect(shown({ type: "message_deleted", of: 1 })).not.toContain("My invoice");
+});

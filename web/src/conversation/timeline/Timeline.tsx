@@ -77,6 +77,10 @@ export function Timeline({
       }),
     [model, events, describe, unread, isCustomer],
   );
+  const sending = useMemo(
+    () => computed(() => model.outbox.value.findLast(({ frame }) => frame.op === "send")?.n),
+    [model],
+  ).value;
   const list = all.value.slice(-shown.value);
   const hasMore = list.length < all.value.length;
   const toEnd = () => {
@@ -106,6 +110,10 @@ export function Timeline({
     if (scroller.current && fromEnd.current) scroller.current.scrollTop = scroller.current.scrollHeight - fromEnd.current;
     fromEnd.current = 0;
   }, [shown.value]);
+  // Sending a message returns to the end.
+  useLayoutEffect(() => {
+    if (sending) atEnd.current = true;
+  }, [sending]);
   useLayoutEffect(toEnd);
   useLayoutEffect(() => void loadMarkdown(), []);
   useEffect(() => {

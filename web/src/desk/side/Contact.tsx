@@ -1,9 +1,10 @@
 /** The customer's contact, which replaces `Person` and `Earlier` where the server has contacts. */
 
-import { BlockControl, NewMessageButton } from "../../channels/index.ts";
+import { BlockControl, NewMessageButton, readChannel } from "../../channels/index.ts";
 import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";
 import { shortDay } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
+import { useResource } from "../../staff/requests.ts";
 import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -16,7 +17,12 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
   const contact = useContact(link?.contact_id ?? session, session, link?.seq);
   const previous = link?.previous;
   const { value: profile } = contact.profile.data;
-  const recipient = { name: profile?.attributes["name"] ?? nick, identifiers: profile?.identifiers ?? [] };
+  // In a conversation that the agent started, the profile is hidden, but the address is not.
+  const needsAddress = channel !== "" && !profile && !!contact.profile.problem.value;
+  const { data: onChannel } = useResource(async () => (needsAddress ? readChannel(session) : null), `${session} ${needsAddress}`);
+  const address = onChannel.value?.address;
+  const own = address ? [{ kind: "channel" as const, scope: channel, value: address, verified: false }] : [];
+  const recipient = { name: profile?.attributes["name"] ?? nick, identifiers: profile?.identifiers ?? own, channel };
   return (
     <ContactPanel
       contact={contact}
@@ -40,6 +46,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
       selected={one.past.value?.session}
       onOpen={(record) => (one.past.value = record)}
     >
+      {address && <Attribute name="channel" value={address} />}
       {Object.entries(data).map(([key, value]) => (
         <Attribute key={key} name={key} value={value} />
       ))}

@@ -4,6 +4,7 @@ import { batch, computed, effect, type ReadonlySignal, signal, untracked } from 
 import type { AgentState, Board, Frame, OfferDetails, WorkbinItem } from "../../api/index.ts";
 import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
+import { learnChoices } from "../../staff/choices.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
@@ -84,6 +85,8 @@ export class Desk {
   start(): void {
     this.socket.start();
     this.workbins.start();
+    // The configuration may have changed since the connection opened, so each conversation reloads it.
+    this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));
     sweep(this.store, () => this.conversations.value.keys());
   }
 
