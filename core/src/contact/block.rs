@@ -1,55 +1,80 @@
 //! Blocks of web visitors. A block belongs to one unit, and expires without a write.
 
-use super::{Contact, limits};
-use crate::codec::Row;
-use crate::types::{ContactId, Time};
+use super::{Contact, Conversation, Identifier, Link, limits};
+use crate::codec::{Redacted, Row};
+use crate::types::Time;
 
 /// Turns away a contact's new web chats in one unit.
-#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct ContactBlock {
     #[store(1)]
+    #[show]
     pub unit: String,
     #[store(2)]
     pub until: Time,
     /// Who placed it, such as `agent:ann`.
     #[store(3)]
+    #[show]
     pub by: String,
     /// Whether it was placed through a verified link.
     #[store(4)]
     pub verified: bool,
+    /// For an unverified link: the visitor's signed identity, if any.
+    #[store(5)]
+    pub identity: Option<Identifier>,
+}
+
+/// A signed-in customer has an unverified link too, if only a typed address matched the contact.
+fn signed_identity(conversation: &Conversation) -> Option<&Identifier> {
+    conversation.identifiers.iter().find(|identifier| identifier.verified)
 }
 
 impl ContactBlock {
-    /// Anyone can type another person's address, so a block through an unverified link spares verified ones.
-    fn applies(&self, unit: &str, verified: bool) -> bool {
-        self.unit == unit && (self.verified || !verified)
+    /// Anyone can type another person's address, so a block through an unverified link spares verified links
+    /// and other signed-in customers.
+    fn applies(&self, conversation: &Conversation, link: &Link) -> bool {
+        let is_same_visitor =
+            || signed_identity(conversation).is_none_or(|identity| self.identity.as_ref() == Some(identity));
+        self.unit == conversation.unit && (self.verified || !link.verified && is_same_visitor())
+    }
+
+    fn is_replaced_by(&self, new: &Self) -> bool {
+        (&self.unit, self.verified, &self.identity) == (&new.unit, new.verified, &new.identity)
     }
 }
 
 impl Contact {
-    /// The longest block that applies to a conversation of `unit` with a verified or unverified link.
+    /// The longest block that applies to one of its conversations.
     #[must_use]
-    pub fn block(&self, unit: &str, verified: bool, now: Time) -> Option<&ContactBlock> {
+    pub fn block(&self, conversation: &Conversation, link: &Link, now: Time) -> Option<&ContactBlock> {
         let all = self.profiles().iter().flat_map(|profile| &profile.blocks);
-        all.filter(|block| block.until > now && block.applies(unit, verified)).max_by_key(|block| block.until)
+        all.filter(|block| block.until > now && block.applies(conversation, link))
+            .max_by_key(|block| block.until)
     }
 
-    /// Lifts the blocks that apply to such a conversation, and forgets expired ones.
-    pub fn lift_blocks(&mut self, unit: &str, verified: bool, now: Time) {
+    /// Lifts the blocks that apply to a conversation, and forgets expired ones.
+    pub fn lift_blocks(&mut self, conversation: &Conversation, link: &Link, now: Time) {
         for profile in self.profiles_mut() {
-            profile.blocks.retain(|block| block.until > now && !block.applies(unit, verified));
+            profile.blocks.retain(|block| block.until > now && !block.applies(conversation, link));
         }
     }
 
-    /// Adds a block to the survivor or member `id`, in place of the contact's block of the same kind. Beyond
-    /// the limit, the block that ends first is dropped.
-    pub fn place_block(&mut self, id: ContactId, new: ContactBlock, now: Time) {
+    /// Blocks a conversation's visitor, in place of an earlier block of the same kind. Beyond the limit, the
+    /// block that ends first is dropped.
+    pub fn place_block(
+        &mut self,
+        conversation: &Conversation,
+        link: &Link,
+        (until, by): (Time, &str),
+        now: Time,
+    ) {
+        let identity = signed_identity(conversation).filter(|_| !link.verified).cloned();
+        let (unit, by) = (conversation.unit.clone(), by.to_owned());
+        let new = ContactBlock { unit, until, by, verified: link.verified, identity };
         for profile in self.profiles_mut() {
-            profile
-                .blocks
-                .retain(|old| old.until > now && (&old.unit, old.verified) != (&new.unit, new.verified));
+            profile.blocks.retain(|old| old.until > now && !old.is_replaced_by(&new));
         }
-        self.update(id, |profile| {
+        self.update(link.contact, |profile| {
             profile.blocks.sort_by_key(|block| std::cmp::Reverse(block.until));
             profile.blocks.truncate(2 * limits::UNITS - 1);
             profile.blocks.push(new);

@@ -12,7 +12,7 @@ use crate::types::{ContactId, Time};
 pub struct EntryId(pub u128);
 
 newtypes!(EntryId);
-not_redacted!(ContactBlock, EntryId, Applied, Year);
+not_redacted!(EntryId, Applied, Year);
 
 impl EntryId {
     /// Parses 32 hexadecimal digits, the form that clients see.

@@ -74,7 +74,11 @@ async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted
     let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     let body = json!({"service": "care", "identity": identity, "contact": {"email": "kim@example.com"}});
-    assert!(!is_turned_away(&node, &Customer::create_with(&node, &body).await).await, "a signed-in customer");
+    let signed_in = Customer::create_with(&node, &body).await;
+    assert!(!is_turned_away(&node, &signed_in).await, "a signed-in customer");
+    let tess = Agent::sign_in(&node, "tess").await;
+    block(&tess, "PUT", &signed_in.session, json!({"for": "1h"})).await.good();
+    assert!(is_turned_away(&node, &Customer::create_with(&node, &body).await).await);
 
     let tia = Agent::sign_in(&node, "tia").await;
     assert_eq!(block(&tia, "GET", &first.session, json!({})).await.good(), placed);

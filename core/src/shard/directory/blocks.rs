@@ -1,7 +1,7 @@
 //! Blocks the contact of a conversation, or lifts its block. A retry sets the same state again.
 
 use super::{Attempt, Directory};
-use crate::contact::{ContactBlock, ContactError, Conversation, Written};
+use crate::contact::{ContactError, Conversation, Written};
 use crate::types::Time;
 
 impl Directory {
@@ -18,15 +18,8 @@ impl Directory {
         let (mut after, now) = (before.clone(), self.services.runtime.now());
         match until {
             Some(_) if before.identifiers().is_empty() => return Err(ContactError::NoContact.into()),
-            Some(until) => {
-                let (unit, by) = (conversation.unit.clone(), by.to_owned());
-                after.place_block(
-                    link.contact,
-                    ContactBlock { unit, until, by, verified: link.verified },
-                    now,
-                );
-            }
-            None => after.lift_blocks(&conversation.unit, link.verified, now),
+            Some(until) => after.place_block(conversation, &link, (until, by), now),
+            None => after.lift_blocks(conversation, &link, now),
         }
         Ok(Written::of(&self.store(Some(&before), after).await?))
     }

@@ -227,7 +227,7 @@ impl Directory {
             previous,
             tags: contact.tags(),
             stamp: link.stamp,
-            blocked: contact.block(&conversation.unit, link.verified, self.services.runtime.now()).is_some(),
+            blocked: contact.block(conversation, link, self.services.runtime.now()).is_some(),
         })
     }
 

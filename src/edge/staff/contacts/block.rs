@@ -135,7 +135,7 @@ async fn current_block(user: &ContactUser, head: &Head) -> Result<Option<Block>,
     let reader = user.router.contacts();
     let Some(link) = reader.link(head.id).await.map_err(unavailable)? else { return Ok(None) };
     let contact = reader.contact(link.contact).await.map_err(unavailable)?;
-    let block = contact.as_ref().and_then(|contact| contact.block(&head.unit, link.verified, now));
+    let block = contact.as_ref().and_then(|contact| contact.block(&reader.conversation(head), &link, now));
     Ok(block.map(|block| Block { until: block.until, by: block.by.clone() }))
 }
 
