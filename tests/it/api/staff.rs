@@ -141,12 +141,15 @@ async fn an_agent_who_comes_back_is_shown_what_was_missed() {
     // Time enough for a server that begins by itself.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
-    let mut first = async |session: &str| {
-        let of = |frame: &Value| (frame["session"] == session).then(|| frame["event"]["seq"].as_u64());
-        desk.find(|frame| of(frame).flatten()).await
-    };
-    assert_eq!(first(&known.session).await, seq + 1);
-    assert_eq!(first(&forgotten.session).await, 1);
+    // The two conversations' events arrive in any order.
+    let mut first = std::collections::BTreeMap::new();
+    while first.len() < 2 {
+        let of =
+            |frame: &Value| Some((frame["session"].as_str()?.to_owned(), frame["event"]["seq"].as_u64()?));
+        let (session, seq) = desk.find(of).await;
+        first.entry(session).or_insert(seq);
+    }
+    assert_eq!((first[&known.session], first[&forgotten.session]), (seq + 1, 1));
 }
 
 #[tokio::test]

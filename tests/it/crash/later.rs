@@ -11,8 +11,8 @@ use holdfast::types::{JournalId, Seq, SessionId};
 use super::super::support::customer::texts;
 use super::super::support::{Customer, Node};
 
-/// An event of kind 77 with a field 99 that everybody may see, as a later release would store it.
-const EVENT: [u8; 11] = [1, 0xbf, 0x01, 0x18, 77, 0x02, 0x05, 0x18, 99, 0x01, 0xff];
+/// An event of kind 254 with a field 99 that everybody may see, as a later release would store it.
+const EVENT: [u8; 11] = [1, 0xbf, 0x01, 0x18, 254, 0x02, 0x05, 0x18, 99, 0x01, 0xff];
 
 #[tokio::test]
 async fn a_conversation_in_which_a_later_release_wrote_goes_on() {

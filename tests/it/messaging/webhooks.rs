@@ -32,12 +32,13 @@ struct Consumer {
 
 impl Consumer {
     async fn start() -> (Arc<Self>, String) {
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let (consumer, url) =
-            (Arc::new(Self::default()), format!("http://{}", listener.local_addr().unwrap()));
+            (Arc::new(Self::default()), format!("http://{}", listener.local_addr().expect("an address")));
         let shared = consumer.clone();
         let handler = move |uri: Uri, headers: HeaderMap, body: String| {
-            let (id, status) = (headers["webhook-id"].to_str().unwrap().to_owned(), *shared.status.lock());
+            let (id, status) =
+                (headers["webhook-id"].to_str().expect("an id").to_owned(), *shared.status.lock());
             shared.requests.lock().push((uri.path().to_owned(), id, body));
             ready(status)
         };
@@ -84,7 +85,7 @@ async fn replay(node: &Node, token: &str, name: &str, body: &Value) -> Answer {
 async fn undelivered(node: &Node, token: &str) -> Vec<Value> {
     let list =
         ask("GET", &format!("{}/v1/records?undelivered=crm", node.staff())).bearer(token).send().await.good();
-    list["records"].as_array().unwrap().iter().map(|record| record["session"].clone()).collect()
+    list["records"].as_array().expect("records").iter().map(|record| record["session"].clone()).collect()
 }
 
 #[tokio::test]

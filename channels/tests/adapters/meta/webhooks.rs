@@ -71,7 +71,7 @@ fn an_authentic_body_is_never_an_error() {
 
 fn forward(adapter: &dyn ChannelAdapter, body: &Value, served_here: Vec<Address>) -> Request {
     let mut request = signed(format!("{body:#}").as_bytes());
-    request.headers.insert("host", "chat.example.com".parse().unwrap());
+    request.headers.insert("host", "chat.example.com".parse().expect("a valid value"));
     let job = Job::Forward(Box::new(Forward { request, upstream: format!("{API}/old"), served_here }));
     let answer = response(500, &json!({}));
     let (requests, step) = run(adapter, &job, std::slice::from_ref(&answer));

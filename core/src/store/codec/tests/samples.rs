@@ -26,6 +26,17 @@ pub(super) fn sample(what: EventKind) -> Event {
     }
 }
 
+fn supervisor() -> Party {
+    Party {
+        id: PartyId(4),
+        role: Role::Supervisor,
+        nick: "Sam".into(),
+        agent: Some(AgentId("sam".into())),
+        audience: Audience::Supervisors,
+        holder: None,
+    }
+}
+
 /// The events of the golden checkpoint, in order.
 fn samples() -> Vec<(&'static str, Event)> {
     let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();
@@ -41,14 +52,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         reopened: None,
         channel: None,
     };
-    let party = Party {
-        id: PartyId(4),
-        role: Role::Supervisor,
-        nick: "Sam".into(),
-        agent: Some(AgentId("sam".into())),
-        audience: Audience::Supervisors,
-        holder: None,
-    };
+    let party = supervisor();
     let file = Notice::File {
         file: "f1".into(),
         name: "a.pdf".into(),
