@@ -152,8 +152,10 @@ async fn class(submission: JoinHandle<Result<String, Reason>>) -> ErrorClass {
 async fn submissions_wait_for_the_window_and_responses_may_be_reordered() {
     let center = Center::start(patient()).await;
     let mut peer = center.accept(0).await;
-    let [first, second, third] = [CUSTOMER, "national:2025550101", "12345"].map(|to| center.submit(to));
-    let (one, two) = (peer.expect(SUBMIT).await, peer.expect(SUBMIT).await);
+    // Concurrent submissions have no order, so each starts when the previous one is written.
+    let (first, one) = (center.submit(CUSTOMER), peer.expect(SUBMIT).await);
+    let (second, two) = (center.submit("national:2025550101"), peer.expect(SUBMIT).await);
+    let third = center.submit("12345");
     assert_eq!(one.body, b"\0\x01\x0115550001111\0\x01\x0115552223333\0\0\0\0\0\0\x01\0\0\0\x05Hello");
     assert!(two.body[15..].starts_with(b"\x02\x012025550101\0"));
     peer.ping().await;

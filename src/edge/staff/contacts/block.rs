@@ -44,9 +44,11 @@ struct BlockStatus {
     blocked: bool,
     /// When the block expires.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     until: Option<Moment>,
     /// Who placed it, such as `agent:ann`.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     by: Option<String>,
 }
 
