@@ -291,6 +291,7 @@ impl Session {
             assigned: self.line.work.is_some(),
             settled: self.line.outbox.is_empty()
                 && (self.phase == Phase::Online || !self.awaits_deliveries())
+                && (self.phase == Phase::Online || self.receipts_expected_until(rules.center).is_none())
                 && (self.phase == Phase::Online || !self.has_pending_attachments())
                 && (self.phase == Phase::Online || !self.awaits_directory(rules)),
         }

@@ -33,6 +33,8 @@ enum Due {
     Step(&'static str),
     /// The flow stops waiting for the contact directory.
     Contact,
+    /// A closed conversation stops waiting for its channel's receipts.
+    Receipts,
     /// The queue announcement is repeated.
     Announce,
     /// The flow's bot did not respond in time.
@@ -211,6 +213,11 @@ impl Session {
             let since = if self.is_follow_up_queued(rules) { self.last_talk } else { closed };
             each(since.plus(timers.wrap_up_max), Due::WrapUp);
         }
+        // A deadline must cause an event, or it would fire forever.
+        let causes_move = |at: &Time| Self { last_at: *at, ..self.clone() }.next_move(rules).is_some();
+        if let Some(at) = self.receipts_expected_until(rules.center).filter(causes_move) {
+            each(at, Due::Receipts);
+        }
         if let Some((at, result)) = self.step_deadline(rules) {
             each(at, Due::Step(result));
         }
@@ -251,6 +258,7 @@ impl DecisionBuilder<'_> {
             Due::IdleClose => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle }),
             Due::WrapUp => self.conclude_late(),
             Due::Step(result) => self.end_step(result),
+            Due::Receipts => self.state.to_mut().last_at = self.now,
             Due::Contact => self.end_contact_wait(),
             Due::Announce => self.announce_again(),
             Due::Bot => self.fail_bot(),

@@ -38,11 +38,19 @@ impl Evidence {
     fn stored(&self) -> BTreeMap<&str, Vec<usize>> {
         let mut stored = BTreeMap::<_, Vec<_>>::new();
         let events = self.journals.iter().flat_map(|(_, events)| events);
-        for (position, event) in events.filter(|event| event["type"] == "message").enumerate() {
+        for (position, event) in
+            events.filter(|event| event["type"] == "message" && !is_echo(event)).enumerate()
+        {
             stored.entry(text(&event["text"])).or_default().push(position);
         }
         stored
     }
+}
+
+/// The echo of a request whose outcome was unknown, if it arrived too late to be recognized. It is a provider's
+/// message of its own, and no reply.
+fn is_echo(event: &Value) -> bool {
+    event["external"] == true
 }
 
 pub fn judge(evidence: &Evidence, report: &mut Report) {
@@ -121,7 +129,7 @@ fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
             is_possibly_duplicated: is_marked("possibly_duplicated", json!(true)),
         })
     };
-    events.iter().filter_map(reply).collect()
+    events.iter().filter(|event| !is_echo(event)).filter_map(reply).collect()
 }
 
 fn outbound(evidence: &Evidence, report: &mut Report) {
@@ -147,6 +155,8 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
         "msgs",
     );
     report.headline("outbound, really duplicated", count(|reply| reply.arrivals.len() > 1), "msgs");
+    let echoes = evidence.journals.iter().flat_map(|(_, events)| events).filter(|event| is_echo(event));
+    report.headline("late echoes, stored as external messages", echoes.count() as f64, "msgs");
     expect_none(report, "replies without an outcome", select(|reply| !reply.is_sent && !reply.is_failed));
     expect_none(
         report,

@@ -211,6 +211,15 @@ impl Channel {
         self.paid.unwrap_or(self.kind().is_sms() || self.kind() == ChannelKind::Whatsapp)
     }
 
+    /// Whether a receipt can report that an accepted message has failed.
+    #[must_use]
+    pub const fn reports_failures(&self) -> bool {
+        if let Provider::Open(open) = &self.provider {
+            return open.receipts;
+        }
+        self.kind().is_sms() || matches!(self.kind(), ChannelKind::Whatsapp)
+    }
+
     /// Requests per second for all nodes together.
     #[must_use]
     pub fn requests_per_second(&self) -> u32 {

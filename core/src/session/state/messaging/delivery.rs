@@ -12,6 +12,8 @@ use crate::types::{Seq, Time};
 /// Bytes of the texts that share a request, with their separators. They must fit one part on every channel
 /// with a quota.
 const JOINED_BYTES_MAX: u32 = 1_500;
+/// Milliseconds after the last send for which `Stopped` waits for receipts.
+const RECEIPTS_WAIT: u64 = 30_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct DeliveryState {
@@ -211,6 +213,17 @@ impl Session {
     /// Whether `Stopped` must wait for a delivery.
     pub(crate) fn awaits_deliveries(&self) -> bool {
         self.pending_deliveries().any(|(state, _)| state.target.kind != TargetKind::Webhook)
+    }
+
+    /// Until when `Stopped` must wait for receipts, because nothing can mark a message as failed after it.
+    pub(crate) fn receipts_expected_until(&self, center: &Center) -> Option<Time> {
+        let outbox = self.messaging.delivery.outbox.as_deref()?;
+        let until = outbox.head.changed_at.plus(RECEIPTS_WAIT);
+        let is_open =
+            |known: &TrackedMessage| known.failed_part.is_none() && known.status == Some(ReceiptStatus::Sent);
+        let channel = center.configured_channel(&self.channel_target()?.target.name)?;
+        (self.last_at < until && channel.reports_failures() && outbox.tracked.iter().any(is_open))
+            .then_some(until)
     }
 
     /// Whether archiving must wait for a delivery.

@@ -176,6 +176,30 @@ fn a_failure_marks_a_parked_conversation_as_unread_without_waking_it() {
 }
 
 #[test]
+fn stopped_waits_briefly_for_a_receipt_that_may_report_a_failure() {
+    let keys = "'twilio'\naccount_sid = 'AC1'\nauth_token = 't'\nfrom = '+15550100123'";
+    let tables = TABLES.replace("\"telegram\"", keys).replace("token = \"1:key\"", "");
+    for is_reported in [true, false] {
+        let mut play = on_channel();
+        play.center.channels = parse(&[Source { name: "center.toml", text: &tables }]).unwrap().channels;
+        let seq = say(&mut play, "bye");
+        record(&mut play, seq, DeliveryOutcome::Sent);
+        play.script("+1s eve concludes solved\n+1s journals answer");
+        play.pass(play.now.plus(20_000));
+        assert_eq!(play.session.phase(), Phase::Offline);
+        if is_reported {
+            assert_eq!(
+                receipt(&mut play, ReceiptStatus::Failed, Ok(seq)),
+                Some((seq, ReceiptStatus::Failed))
+            );
+        } else {
+            play.pass(play.now.plus(10_000));
+        }
+        assert_eq!(play.session.phase(), Phase::Stopped);
+    }
+}
+
+#[test]
 fn stopped_waits_for_the_channel() {
     let mut play = on_channel();
     let seq = say(&mut play, "bye");

@@ -8,12 +8,13 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::session::{Phase, Session};
+use crate::session::{NextSend, Phase, Session};
 use crate::shard::api::messages::Reply;
 use crate::shard::api::{Receipt, RequestError};
 use crate::shard::history::channel_ids::ChannelIds;
 use crate::shard::worker::journal::{AfterPublish, Journals, OpenJournal};
 use crate::shard::worker::{Completion, Key, Worker};
+use crate::store::journal::Epoch;
 use crate::store::journal::ids::IdLookup;
 use crate::store::rows::ReadError;
 use crate::types::{JournalId, MessageId, Seq};
@@ -113,7 +114,7 @@ impl Worker {
         let Incoming { by, id, mut event, reply } = incoming;
         let result = match ids.own.as_deref() {
             Some(own) => Some(Ok(duplicate(own))),
-            None => resolve(journal, &mut event, ids.referenced.as_deref()).err().map(Err),
+            None => resolve(journal, self.epoch, &mut event, ids.referenced.as_deref()).err().map(Err),
         };
         if let Some(result) = result {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, result));
@@ -134,6 +135,7 @@ const fn duplicate(event: &Event) -> Receipt {
 /// one that matches nothing must wait while a request is in flight.
 fn resolve(
     journal: &OpenJournal,
+    epoch: Epoch,
     event: &mut ChannelEvent,
     found: Option<&Event>,
 ) -> Result<(), RequestError> {
@@ -153,7 +155,7 @@ fn resolve(
         receipt.correlation = receipt.correlation.or_else(|| found.and_then(sent_part));
         receipt.correlation.is_none() && receipt.watermark.is_none()
     } else if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
-        *correlation = echoed_part(journal, message).filter(|_| !must_wait);
+        *correlation = echoed_part(journal, epoch, message).filter(|_| !must_wait);
         true
     } else {
         false
@@ -190,8 +192,10 @@ fn following(journal: &OpenJournal, first: &Event) -> u32 {
 
 /// The unconfirmed request that an echo without a known id repeats. The channel may have received only a part
 /// of our text, or a menu after it.
-fn echoed_part(journal: &OpenJournal, echo: &ChannelMessage) -> Option<Correlation> {
-    let next = journal.session()?.next_send().filter(|next| next.is_unknown || journal.is_sending())?;
+fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Option<Correlation> {
+    let may_be_sent =
+        |next: &NextSend| next.is_unknown || journal.is_sending() || journal.has_inherited(next, epoch);
+    let next = journal.session()?.next_send().filter(may_be_sent)?;
     let (sent, echoed) = (Worker::event_at(journal, next.message)?, echo.text.trim());
     let is_same = if let EventKind::Message { text, .. } = &sent.what {
         let (ours, theirs) = (text.trim().lines().next(), echoed.lines().next());

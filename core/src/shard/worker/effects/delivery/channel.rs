@@ -20,6 +20,7 @@ use crate::shard::api::messaging::delivery::{
 use crate::shard::worker::journal::{Machine, OpenJournal};
 use crate::shard::worker::{Completion, Worker};
 use crate::store::addresses;
+use crate::store::journal::Epoch;
 use crate::store::rows::{Pending, ReadError};
 use crate::types::{Audience, Role, Seq};
 
@@ -130,6 +131,13 @@ async fn send(
     Ok(sender.send(Payload::Channel(Box::new(message))).await)
 }
 
+impl OpenJournal {
+    /// Whether an owner before epoch `mine` may have sent this request without recording it.
+    pub(crate) fn has_inherited(&self, next: &NextSend, mine: Epoch) -> bool {
+        self.chain.iter().any(|(epoch, last)| *epoch < mine && next.changed.0 <= *last)
+    }
+}
+
 impl Worker {
     pub(super) fn plan_channel(&self, at: &Situation<'_>, run: &Run) -> Plan {
         let Some(next) = at.session.next_send() else { return Plan::Idle };
@@ -142,9 +150,7 @@ impl Worker {
         if next.is_unknown && !next.is_repeated {
             return plan_unknown(at, channel, &next);
         }
-        let is_inherited =
-            at.journal.chain.iter().any(|(epoch, last)| *epoch < self.epoch && next.changed.0 <= *last);
-        if is_inherited && !next.is_repeated && !drops_duplicates(channel) {
+        if at.journal.has_inherited(&next, self.epoch) && !next.is_repeated && !drops_duplicates(channel) {
             return Plan::Report(report(&next, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
         }
         if at.now <= at.worker_time(next.since) && at.session.joined_messages(&at.center).is_some() {
