@@ -28,7 +28,9 @@ def tour(documents):
         with node(documents, CONFIGURATION.replace("PORT", str(partner.getsockname()[1]))) as listeners:
             staff = listeners["staff"]
             start = {"channel": "partner", "to": "user-1", "nick": "Kim", "template": "news"}
-            path = f"/v1/sessions/{staff.request('POST /v1/sessions', KEY, 201, json=start).json()['session']}"
+            path = (
+                f"/v1/sessions/{staff.request('POST /v1/sessions', KEY, 201, json=start).json()['session']}"
+            )
             staff.request("POST /v1/sessions", KEY, 409, json=start)
             channel = staff.request(f"GET {path}/channel", KEY).json()
             assert channel["window"] == {"open": False, "closes_at": None}, channel

@@ -194,7 +194,9 @@ const TESTS = {
     await ann.box().fill("a".repeat(150));
     await composer(ann).getByText("1 SMS segment", { exact: true }).waitFor();
     await ann.write("’");
-    await composer(ann).getByText(/3 SMS segments.*’ \(U\+2019\).* forces UCS-2/).waitFor();
+    await composer(ann)
+      .getByText(/3 SMS segments.*’ \(U\+2019\).* forces UCS-2/)
+      .waitFor();
     await ann.box().fill("/del");
     await ann.page.locator(".responses .channel-preview", { hasText: "numbered menu" }).waitFor();
     await ann.page.keyboard.press("Enter");

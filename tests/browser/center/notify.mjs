@@ -30,7 +30,9 @@ function decrypt(message) {
   const derive = (name, bytes) => Buffer.from(hkdfSync("sha256", secret, salt, `Content-Encoding: ${name}\0`, bytes));
   const cipher = createDecipheriv("aes-128-gcm", derive("aes128gcm", 16), derive("nonce", 12));
   cipher.setAuthTag(record.subarray(-16));
-  return Buffer.concat([cipher.update(record.subarray(0, -16)), cipher.final()]).subarray(0, -1).toString();
+  return Buffer.concat([cipher.update(record.subarray(0, -16)), cipher.final()])
+    .subarray(0, -1)
+    .toString();
 }
 
 const site = http.createServer(async (request, response) => {

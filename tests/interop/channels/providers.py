@@ -11,7 +11,7 @@ import os
 import random
 import subprocess
 import tempfile
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 from unittest import mock
 from urllib.parse import parse_qsl, urlencode, urlsplit
@@ -36,7 +36,7 @@ def webhooks():
     """Yields the adapter, query, headers, body and expected text of each webhook."""
     for text in TEXTS:
         body = json.dumps({"text": text, "channel": {"messageId": "m1", "from": {"id": "v1"}}})
-        signature = STANDARD.sign("w1", datetime.fromtimestamp(NOW, timezone.utc), body)
+        signature = STANDARD.sign("w1", datetime.fromtimestamp(NOW, UTC), body)
         headers = {"webhook-id": "w1", "webhook-timestamp": str(NOW), "webhook-signature": signature}
         yield "open", "", headers, body, text
 

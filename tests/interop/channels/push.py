@@ -47,7 +47,9 @@ service = http.server.HTTPServer(("127.0.0.1", 0), PushService)
 threading.Thread(target=service.serve_forever, daemon=True).start()
 host = f"127.0.0.1:{service.server_port}"
 # The command of docs/guides/push.md.
-pem = subprocess.check_output("openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256".split())
+pem = subprocess.check_output(
+    ["openssl", "genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"]
+)
 tables = f"""
 [service.help.timers]
 absent_after = "1s"
@@ -62,16 +64,24 @@ with node(tables, ['wait = "2s"', f'say = "{TEXT}"', 'wait = "1h"']) as url:
     vapid = load_pem_private_key(pem, None)
     assert request(f"{url}/v1/services/help")["vapid_key"] == point(vapid)
     customer = Customer(url)
-    body = {"kind": "web", "endpoint": f"http://{host}/a", "keys": {"p256dh": point(browser), "auth": base64url(auth)}}
+    body = {
+        "kind": "web",
+        "endpoint": f"http://{host}/a",
+        "keys": {"p256dh": point(browser), "auth": base64url(auth)},
+    }
     headers = {"Authorization": f"Bearer {customer.token}", "Content-Type": "application/json"}
-    urllib.request.urlopen(urllib.request.Request(f"{customer.url}/push/d", json.dumps(body).encode(), headers, method="PUT"))
+    urllib.request.urlopen(
+        urllib.request.Request(f"{customer.url}/push/d", json.dumps(body).encode(), headers, method="PUT")
+    )
 
     headers, encrypted = received.get(timeout=30)
     assert Vapid02.verify(headers["Authorization"])
     token = headers["Authorization"].removeprefix("vapid t=").split(",")[0]
     claims = jwt.decode(token, vapid.public_key(), algorithms=["ES256"], audience=f"http://{host}")
     assert claims["sub"] == "mailto:ops@example.com", claims
-    payload = json.loads(http_ece.decrypt(encrypted, private_key=browser, auth_secret=auth, version="aes128gcm"))
+    payload = json.loads(
+        http_ece.decrypt(encrypted, private_key=browser, auth_secret=auth, version="aes128gcm")
+    )
     assert (payload["body"], payload["unread"]) == (TEXT, 1), payload
     resumed = request(f"{customer.url}/resume", {"token": payload["url"].split("&resume=")[1]})
     assert resumed["session"] == payload["session"]

@@ -161,7 +161,10 @@ async function checkGsm(center) {
   await center.deliver({ data_coding: 8, message_payload: `Привет ${long}` });
   await center.deliver({ message_payload: "data_sm" }, "data_sm");
   const emoji = Buffer.from("a📦b", "utf16le").swap16();
-  for (const [number, bytes] of [[2, emoji.subarray(4)], [1, emoji.subarray(0, 4)]]) {
+  for (const [number, bytes] of [
+    [2, emoji.subarray(4)],
+    [1, emoji.subarray(0, 4)],
+  ]) {
     const short_message = Buffer.concat([Buffer.from([6, 8, 4, 1, 7, 2, number]), bytes]);
     await center.deliver({ esm_class: 0x40, data_coding: 8, short_message });
   }
@@ -191,7 +194,10 @@ async function checkFileLink(center) {
   const request = { method: "POST", headers: { authorization: `Bearer ${KEY}` }, body };
   assert.ok((await fetch(`${node.urls.staff}/v1/sessions/${session}/files?name=label.png`, request)).ok);
   await until("the link", () => center.submitted.length >= before + 2);
-  const text = center.submitted.slice(before).map((pdu) => pdu.short_message.message).join("");
+  const text = center.submitted
+    .slice(before)
+    .map((pdu) => pdu.short_message.message)
+    .join("");
   const response = await fetch(node.urls.public + new URL(text.split("\n").pop()).pathname);
   assert.deepEqual(Buffer.from(await response.arrayBuffer()), body);
 }

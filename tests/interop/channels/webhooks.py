@@ -112,7 +112,9 @@ def main():
         command = [os.environ["HOLDFAST_BIN"], "serve", "--data", "data", "--center", "center.toml"]
         for listener in ("--public", "--staff", "--ops", "--peer"):
             command += [listener, "127.0.0.1:0"]
-        node = subprocess.Popen(command, cwd=directory, env={"HOLDFAST_LOG__LEVEL": "error"}, stdout=subprocess.DEVNULL)
+        node = subprocess.Popen(
+            command, cwd=directory, env={"HOLDFAST_LOG__LEVEL": "error"}, stdout=subprocess.DEVNULL
+        )
         try:
             addresses, deadline = Path(directory, "data/addresses.json"), time.monotonic() + 30
             while not addresses.exists():
