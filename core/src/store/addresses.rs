@@ -34,7 +34,7 @@ pub fn event_id(hasher: &Hasher, parts: &[&str]) -> MessageId {
     MessageId(format!("{ID_PREFIX}{:032x}", hasher.hash("channel event", &parts)))
 }
 
-/// Whether an id is derived from a provider's. Such ids have one scope per session, whoever wrote the event.
+/// Whether an id is derived from a provider's. Such ids have one scope per session, for any author.
 #[must_use]
 pub fn is_channel_id(id: &MessageId) -> bool {
     id.0.starts_with(ID_PREFIX)

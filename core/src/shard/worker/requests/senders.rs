@@ -15,7 +15,7 @@ pub fn event_hash(session: &Session, event: &Event) -> u64 {
     }
 }
 
-/// The same for an id that is derived from a provider's. These share one scope, whoever wrote the event.
+/// The same for an id that is derived from a provider's. These share one scope, for any author.
 pub fn channel_hash(id: &MessageId) -> u64 {
     hash("c", &id.0)
 }
