@@ -48,6 +48,10 @@ pub struct Args {
 /// The test targets of the crates in `channels`.
 const CHANNEL_TESTS: [&str; 3] = ["--test=adapters", "--test=simulator", "--test=smpp"];
 
+/// The test targets of the crates in `reports` and `search`.
+const REPORT_TESTS: [&str; 5] =
+    ["--test=reports", "--test=statistics", "--test=sample", "--test=search", "--test=indexer"];
+
 /// The minutes that each part took.
 type Minutes = Vec<(&'static str, Duration)>;
 
@@ -101,6 +105,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     part("repository checks", &mut cargo(&["test", "--workspace", "--test", "tidy"]))?;
     part("fuzz corpus", &mut cargo(&["test", "--workspace", "--test", "fuzz"]))?;
     part("channel adapters", &mut cargo(&[&["test", "--workspace"], &CHANNEL_TESTS[..]].concat()))?;
+    part("reports and search", &mut cargo(&[&["test", "--workspace"], &REPORT_TESTS[..]].concat()))?;
     rules()?;
     part("the cluster", &mut cargo(&["test", "--workspace", "--test", "link", "--test", "contract"]))?;
     part("end-to-end tests", &mut cargo(&["test", "--workspace", "--test", "it"]))?;

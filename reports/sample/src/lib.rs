@@ -1,0 +1,1 @@
+//! Generates sample history by running the state machines on a virtual clock.

@@ -1,0 +1,1 @@
+//! Report arithmetic. It has no chat logic and does no I/O.

@@ -1,0 +1,1 @@
+//! Derives statistics from journals, stores them and answers reports.

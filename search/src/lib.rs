@@ -1,0 +1,1 @@
+//! The embedded full-text index. It has no chat logic.
