@@ -9,6 +9,7 @@ mod files;
 mod held;
 mod messaging;
 mod page;
+mod reports;
 pub mod table;
 #[cfg(test)]
 mod tests;
@@ -28,6 +29,7 @@ pub use messaging::Messaging;
 pub use page::page;
 /// A gauge by itself, for who counts in more places than one.
 pub use prometheus::IntGauge;
+pub use reports::Reports;
 
 /// All handles, registered.
 struct All {
@@ -41,6 +43,7 @@ struct All {
     files: Files,
     contacts: Contacts,
     messaging: Messaging,
+    reports: Reports,
     process: Process,
 }
 
@@ -60,6 +63,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         files: Files::register(&registry),
         contacts: Contacts::register(&registry),
         messaging: Messaging::register(&registry),
+        reports: Reports::register(&registry),
         process: Process::register(&registry),
         registry,
     }
@@ -136,6 +140,12 @@ pub fn contacts() -> &'static Contacts {
 #[must_use]
 pub fn messaging() -> &'static Messaging {
     &ALL.messaging
+}
+
+/// The metrics of statistics, search and exports.
+#[must_use]
+pub fn reports() -> &'static Reports {
+    &ALL.reports
 }
 
 /// What is counted of files.

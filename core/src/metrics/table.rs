@@ -177,6 +177,14 @@ metrics! {
     DELIVERY_FAILING = Gauge "holdfast_delivery_failing" ["kind", "name", "reason"] "0 or 1"
         "1 while a destination needs attention, by reason: circuit_open, credentials_rejected, \
          credentials_expiring, disconnected (an SMPP bind).";
+    STATISTICS_BEHIND = Gauge "holdfast_statistics_behind_seconds" [] "seconds"
+        "How far reports lag behind the change feed. 0 on nodes that do not run the maintenance task.";
+    STATISTICS_REPAIRS = Counter "holdfast_statistics_repairs_total" [] "rows"
+        "Statistics rows that the nightly check found wrong and rewrote.";
+    SEARCH_BEHIND = Gauge "holdfast_search_behind_seconds" [] "seconds"
+        "How far this node's search index lags behind the change feed. 0 on nodes without an index.";
+    EXPORT_AGE = Gauge "holdfast_export_age_seconds" [] "seconds"
+        "Time since the nightly export was last up to date. 0 on nodes that do not run it.";
     PARKED = Counter "holdfast_parked_total" [] "conversations"
         "Times that a conversation was parked.";
     UNPARKED = Counter "holdfast_unparked_total" ["why"] "conversations"

@@ -6,6 +6,7 @@ pub mod flow;
 pub mod integrations;
 mod mask;
 pub mod messaging;
+pub mod reports;
 pub mod routing;
 pub mod service;
 pub mod staff;
@@ -98,12 +99,24 @@ pub struct Center {
     /// The services that notify web and app customers who are away.
     #[key(nested::<messaging::Push>())]
     pub push: Option<messaging::Push>,
+    /// Settings of historical reports. On an upgraded store, an empty table raises the level to 3, which
+    /// enables reports and search.
+    #[key(nested::<reports::Reports>())]
+    pub reports: Option<reports::Reports>,
     /// On an edge, which has no secrets: what the nodes say about `push`.
     #[key(skip)]
     pub relayed_push: Option<messaging::PublicPush>,
     /// What this node cannot use at the moment.
     #[key(skip)]
     pub suspended: Suspended,
+}
+
+impl Center {
+    /// The IANA name of the default time zone of reports.
+    #[must_use]
+    pub fn report_zone(&self) -> &str {
+        self.reports.as_ref().map_or("UTC", |reports| &reports.zone)
+    }
 }
 
 /// Tables whose secret files this node cannot read. They are not removed, so their deliveries wait.

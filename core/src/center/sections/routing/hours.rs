@@ -136,7 +136,7 @@ fn number(weekday: Weekday) -> u8 {
     weekday.to_monday_one_offset().unsigned_abs()
 }
 
-fn zone(written: String, input: &mut Input<'_>) -> Option<String> {
+pub(in crate::center) fn zone(written: String, input: &mut Input<'_>) -> Option<String> {
     let Some(zone) = find_zone(&written) else {
         let expected = "must be an IANA time zone such as \"Europe/Berlin\" or \"UTC\"";
         return input.invalid(format!("{expected}, not \"{written}\""));

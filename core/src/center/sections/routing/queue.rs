@@ -56,6 +56,15 @@ pub struct Queue {
     /// Whether agents may pick waiting conversations themselves. Supervisors always may.
     #[key(Flag)]
     pub pull: bool,
+    /// Reports count a conversation toward the service level if it is answered within this time.
+    #[key(Duration(SECOND..=7 * 24 * HOUR), default = 30 * SECOND)]
+    pub service_level: u64,
+    /// The service level, in percent, below which reports highlight the queue.
+    #[key(Integer(1..=100), default = 80)]
+    pub service_level_target: u32,
+    /// A customer who leaves within this time does not count against the service level or abandon rate.
+    #[key(Duration(0..=HOUR), default = 5 * SECOND)]
+    pub short_abandon: u64,
     /// Overrides the reply deadlines of the service.
     #[key(flatten)]
     pub deadlines: ReplyDeadlines,

@@ -13,6 +13,7 @@ use self::texts::{ServiceText, Texts, message};
 use self::timers::Timers;
 use super::contacts::phone_region;
 use super::integrations::gms::Upstream;
+use super::reports::Survey;
 use super::routing::deadlines::ReplyDeadlines;
 use crate::center::reader::formats::{
     Choice, Codes, Duration, Flag, HOUR, Integer, List, Reference, TITLE, nested, secret,
@@ -110,6 +111,9 @@ pub struct Service {
     /// stored elsewhere.
     #[key(nested::<Files>())]
     pub files: Option<Files>,
+    /// How reports read customer satisfaction. By default `customer.stars` holds 1 to 5, and 4 is satisfied.
+    #[key(nested::<Survey>())]
+    pub survey: Option<Survey>,
     /// An existing Genesys Mobile Services server that handles part of this service's chats during a
     /// migration.
     #[key(nested::<Upstream>())]
