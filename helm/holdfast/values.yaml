@@ -73,6 +73,16 @@ files:
   # For a shared directory: a PersistentVolumeClaim that all nodes can mount (ReadWriteMany).
   existingClaim: ""
 
+# Full-text search. Each of the nodes keeps a whole index, and learners forward searches to them.
+search:
+  enabled: true
+  # A separate volume for the index, which is otherwise in the volume of nodes.persistence. Kubernetes does
+  # not allow adding it to an existing StatefulSet; see the chart's README.
+  persistence:
+    enabled: false
+    size: 8Gi
+    storageClass: ""
+
 # Additional CA certificates for outbound TLS: bots, webhooks, SMTP, identity providers and S3.
 caBundle:
   # A ConfigMap whose keys hold PEM certificates. They are trusted in addition to the public roots.

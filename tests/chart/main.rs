@@ -8,6 +8,7 @@ mod monitoring;
 mod pods;
 mod process;
 mod refusals;
+mod search;
 mod shapes;
 mod traffic;
 mod upgrades;

@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 68] = [
+pub const KEYS: [Key; 71] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -325,6 +325,24 @@ pub const KEYS: [Key; 68] = [
         "",
         "URL, such as https://chat.example.com",
         "Where providers and customers reach the public listener, unless center.toml has `[messaging]`.",
+    ),
+    key(
+        "search.index",
+        "true",
+        "true, false",
+        "Whether this node keeps a search index. A node without one forwards searches to a peer.",
+    ),
+    key(
+        "search.directory",
+        "",
+        "path of a directory",
+        "This node's search index, which can be deleted and is rebuilt. Default: `search` in `store.directory`.",
+    ),
+    key(
+        "search.max_age",
+        "",
+        "a duration of at least \"1d\", such as \"730d\"",
+        "Older conversations and items are not indexed. Default: no limit.",
     ),
 ];
 

@@ -291,7 +291,9 @@ impl Reading {
         let (node, store, log) = (self.section("node"), self.section("store"), self.section("log"));
         let (create, files) = (self.section("create"), self.section("files"));
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
-        let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
+        let (secrets, messaging, \
+                search) = (self.section("secrets"), self.section("messaging"));
+        let search = self.section("search");
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -306,6 +308,7 @@ impl Reading {
             files: files?,
             secrets: secrets?,
             messaging: messaging?,
+            search: search?,
             files_key: None,
             secret: None,
             edge_secret: None,

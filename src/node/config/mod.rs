@@ -9,6 +9,7 @@ mod finding;
 mod keys;
 mod layers;
 mod role;
+mod search;
 #[cfg(test)]
 mod tests;
 mod units;
@@ -28,6 +29,7 @@ pub use finding::{Finding, Findings, Lines, Origin};
 pub use keys::{KEYS, Key, table};
 pub use layers::{DEFAULT_FILE, Flags, Sources, load};
 pub use role::Role;
+pub use search::Search;
 pub use units::{ByteSize, Millis};
 
 /// Everything that a process needs to start.
@@ -58,6 +60,9 @@ pub struct Settings {
     /// The default of `[messaging]` in the contact center configuration.
     #[serde(default)]
     pub messaging: Messaging,
+    /// This node's search index.
+    #[serde(default)]
+    pub search: Search,
     /// The key of their bucket, from `files.key_file` or `HOLDFAST_FILES__KEY`. Never printed.
     #[serde(skip)]
     pub files_key: Option<SecretString>,

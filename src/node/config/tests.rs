@@ -362,3 +362,22 @@ fn the_electorate_is_a_list_of_names() {
         "{found:?}"
     );
 }
+
+#[test]
+fn the_search_index_is_on_and_in_the_store_directory_by_default() {
+    let given = |text| load_given(&Given { text, environment: &[], flags: &[] }).expect("it is valid");
+    let default = given("store.directory = \"/data\"\n");
+    assert!(default.search.index);
+    assert_eq!(default.search_directory(), std::path::Path::new("/data/search"));
+    let custom = given("[search]\ndirectory = \"/index\"\nmax_age = \"730d\"\n");
+    assert_eq!(custom.search_directory(), std::path::Path::new("/index"));
+    assert_eq!(custom.search.max_age, Some(Millis(730 * 86_400_000)));
+
+    let found =
+        wrong("store.directory = \"/data/store\"\n[search]\ndirectory = \"/data\"\nmax_age = \"6m\"\n");
+    assert!(found.iter().any(|line| line.contains("search.max_age: 6m is out of range")), "{found:?}");
+    assert!(
+        found.iter().any(|line| line.contains("search.directory: contains store.directory")),
+        "{found:?}"
+    );
+}

@@ -14,6 +14,8 @@
 {{- with .Values.center.secretName }}{{ $_ := set $folders "center" . }}{{ end }}
 {{- with .Values.files.secretName }}{{ $_ := set $folders "files" . }}{{ end }}
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
+{{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}
+{{- $hasIndexVolume := and (eq $pool "nodes") ((.Values.search).persistence).enabled }}
 {{- $outbound := dict "root" . "extra" .Values }}
 {{- $extraVolumes := include "holdfast.outbound.volumes" $outbound | trim }}
 ---
@@ -77,6 +79,11 @@ spec:
             {{- if .Values.files.existingClaim }}
             {{- include "holdfast.env" (list "files.url" "/var/lib/holdfast-files") | trim | nindent 12 }}
             {{- end }}
+            {{- if not $indexes }}
+            {{- include "holdfast.env" (list "search.index" false) | trim | nindent 12 }}
+            {{- else if $hasIndexVolume }}
+            {{- include "holdfast.env" (list "search.directory" "/var/lib/holdfast-search/index") | trim | nindent 12 }}
+            {{- end }}
             {{- with .Values.publicUrl }}
             {{- include "holdfast.env" (list "messaging.public_url" .) | trim | nindent 12 }}
             {{- end }}
@@ -99,6 +106,9 @@ spec:
           resources: {{- toYaml $values.resources | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/holdfast}
+            {{- if $hasIndexVolume }}
+            - {name: search, mountPath: /var/lib/holdfast-search}
+            {{- end }}
             {{- if include "holdfast.dropsPods" . }}
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
             {{- end }}
@@ -130,21 +140,26 @@ spec:
         {{- end }}
         {{- with $extraVolumes }}{{ . | nindent 8 }}{{ end }}
       {{- end }}
-  {{- if $values.persistence.enabled }}
+  {{- $claims := dict }}
+  {{- if $values.persistence.enabled }}{{ $_ := set $claims "data" $values.persistence }}{{ end }}
+  {{- if $hasIndexVolume }}{{ $_ := set $claims "search" .Values.search.persistence }}{{ end }}
+  {{- if $claims }}
   # Volumes outlive pods, so a node returns as the same Raft member.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   volumeClaimTemplates:
+    {{- range $claim, $persistence := $claims }}
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
-        name: data
-        labels: {{- include "holdfast.selector" . | nindent 10 }}
+        name: {{ $claim }}
+        labels: {{- include "holdfast.selector" $ | nindent 10 }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with $values.persistence.storageClass }}
+        {{- with $persistence.storageClass }}
         storageClassName: {{ . }}
         {{- end }}
-        resources: {requests: {storage: {{ $values.persistence.size }}}}
+        resources: {requests: {storage: {{ $persistence.size | default "8Gi" }}}}
+    {{- end }}
   {{- end }}
 {{- end }}
 {{- end }}

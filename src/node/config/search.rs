@@ -1,0 +1,51 @@
+//! The settings of this node's search index.
+
+use std::path::PathBuf;
+
+use serde::{Deserialize, Serialize};
+
+use super::validate::Problem;
+use super::{Millis, Settings};
+
+/// The shortest `max_age`. Anything less is probably a mistyped unit, such as `6m` for six months.
+const MAX_AGE_MIN: Millis = Millis(86_400_000);
+
+/// This node's search index.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Search {
+    /// Whether this node keeps an index.
+    pub index: bool,
+    /// Where the index is, if not in `store.directory`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub directory: Option<PathBuf>,
+    /// Older conversations and items are not indexed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_age: Option<Millis>,
+}
+
+impl Default for Search {
+    fn default() -> Self {
+        Self { index: true, directory: None, max_age: None }
+    }
+}
+
+impl Settings {
+    /// The directory of the search index.
+    #[must_use]
+    pub fn search_directory(&self) -> PathBuf {
+        self.search.directory.clone().unwrap_or_else(|| self.store.directory.join("search"))
+    }
+}
+
+pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
+    if let Some(age) = settings.search.max_age.filter(|age| *age < MAX_AGE_MIN) {
+        problems.push(("search.max_age", format!("{age} is out of range")));
+    }
+    let Some(directory) = &settings.search.directory else { return };
+    if directory.as_os_str().is_empty() {
+        problems.push(("search.directory", "is empty".to_owned()));
+    } else if settings.store.directory.starts_with(directory) {
+        let message = "contains store.directory, but a rebuild empties it: choose a directory of its own";
+        problems.push(("search.directory", message.to_owned()));
+    }
+}

@@ -1,0 +1,60 @@
+//! Which pods keep a search index, and where.
+
+use serde_json::Value;
+
+use super::support::{Objects, each, list, tools};
+
+const CLUSTER: &str = "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,\
+                       center.secretName=center,learners.enabled=true,edges.enabled=true,edges.secretName=edge";
+const POOLS: [(&str, &str); 3] = [
+    ("StatefulSet", "chat-holdfast"),
+    ("StatefulSet", "chat-holdfast-learner"),
+    ("Deployment", "chat-holdfast-edge"),
+];
+
+/// The value of a variable in the pods of nodes, learners and edges.
+fn variable<'a>(objects: &'a Objects, name: &str) -> [Option<&'a str>; 3] {
+    POOLS.map(|(kind, pool)| {
+        let container = &objects.one(kind, pool)["spec"]["template"]["spec"]["containers"][0];
+        let found = list(&container["env"]).iter().find(|variable| variable["name"] == name);
+        found.and_then(|variable| variable["value"].as_str())
+    })
+}
+
+fn claims<'a>(objects: &'a Objects, pool: &str) -> Vec<&'a Value> {
+    let templates = list(&objects.one("StatefulSet", pool)["spec"]["volumeClaimTemplates"]);
+    templates.iter().map(|template| &template["metadata"]["name"]).collect()
+}
+
+#[test]
+fn only_nodes_index_and_they_use_their_existing_volume() {
+    let Some(tools) = tools() else { return };
+    // `search=null` is what `helm upgrade --reuse-values` passes from an earlier release.
+    for values in ["search.enabled=true", "search=null"] {
+        let objects = tools.render(&["--set", CLUSTER, "--set", values]);
+        assert_eq!(variable(&objects, "HOLDFAST_SEARCH__INDEX"), [None, Some("false"), None], "{values}");
+        assert_eq!(variable(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [None; 3], "{values}");
+        assert_eq!(claims(&objects, "chat-holdfast"), ["data"], "{values}");
+    }
+    let off = tools.render(&["--set", CLUSTER, "--set", "search.enabled=false"]);
+    assert_eq!(variable(&off, "HOLDFAST_SEARCH__INDEX"), [Some("false"), Some("false"), None]);
+}
+
+#[test]
+fn edges_get_no_search_settings() {
+    let Some(tools) = tools() else { return };
+    let objects = tools.render(&["--set", CLUSTER, "--set", "settings.search.max_age=730d"]);
+    assert_eq!(variable(&objects, "HOLDFAST_SEARCH__MAX_AGE"), [Some("730d"), Some("730d"), None]);
+}
+
+#[test]
+fn the_index_can_have_its_own_volume() {
+    let Some(tools) = tools() else { return };
+    let objects = tools.render(&["--set", CLUSTER, "--set", "search.persistence.enabled=true"]);
+    let directory = "/var/lib/holdfast-search/index";
+    assert_eq!(variable(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [Some(directory), None, None]);
+    assert_eq!(claims(&objects, "chat-holdfast"), ["data", "search"]);
+    assert!(claims(&objects, "chat-holdfast-learner").is_empty());
+    let pod = &objects.one("StatefulSet", "chat-holdfast")["spec"]["template"]["spec"];
+    assert!(each(&pod["containers"][0]["volumeMounts"], "name").contains(&"search"));
+}
