@@ -291,8 +291,7 @@ impl Reading {
         let (node, store, log) = (self.section("node"), self.section("store"), self.section("log"));
         let (create, files) = (self.section("create"), self.section("files"));
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
-        let (secrets, messaging, \
-                search) = (self.section("secrets"), self.section("messaging"));
+        let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
         let search = self.section("search");
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
@@ -355,7 +354,8 @@ fn siblings(key: &str) -> String {
         .map(|known| known.path)
         .collect();
     if near.is_empty() {
-        return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets, messaging"
+        return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets, messaging, \
+                search"
             .to_owned();
     }
     near.join(", ")
