@@ -1,1 +1,3 @@
 //! Report arithmetic. It has no chat logic and does no I/O.
+
+pub mod table;

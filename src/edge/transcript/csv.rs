@@ -1,7 +1,8 @@
 //! Lists of records as CSV, for people with a spreadsheet and for programs. A cell that a spreadsheet would take for a formula gets an
 //! apostrophe before it, because the words in it may be a customer's; however the spreadsheet cuts its cells.
 
-use std::borrow::Cow;
+pub use holdfast_reports::table::csv::{MARK, SEPARATORS};
+use holdfast_reports::table::csv::{formulas, guard};
 
 use crate::json::enums::RecordStateJson;
 use crate::json::time::Moment;
@@ -23,12 +24,6 @@ const COLUMNS: [&str; 13] = [
     "contact",
     "contact_id",
 ];
-
-/// The mark by which spreadsheets know UTF-8: without it they show `JÃ¼rgen`.
-pub const MARK: &[u8] = "\u{feff}".as_bytes();
-
-/// What stands between cells. Where a comma is for decimals, spreadsheets want a semicolon.
-pub const SEPARATORS: [(&str, u8); 3] = [("comma", b','), ("semicolon", b';'), ("tab", b'\t')];
 
 /// Some records as lines; the first ones with the names of the columns above them.
 #[must_use]
@@ -71,25 +66,4 @@ fn contact(head: &Head) -> String {
         json.replace_range(at..at + letter.len_utf8(), &format!("\\u{:04x}", u32::from(letter)));
     }
     json
-}
-
-/// The cell as a spreadsheet shows it and never runs it.
-fn guard(cell: &str) -> Cow<'_, str> {
-    let found = formulas(cell);
-    if found.is_empty() {
-        return Cow::Borrowed(cell);
-    }
-    let mut safe = cell.to_owned();
-    found.iter().rev().for_each(|(at, _)| safe.insert(*at, '\''));
-    Cow::Owned(safe)
-}
-
-/// Where a formula would begin: at the start, and behind all that a spreadsheet may take for the end of a cell. In East Asia wide letters
-/// begin one, too.
-fn formulas(cell: &str) -> Vec<(usize, char)> {
-    let ends = |c: char| matches!(c, ',' | ';' | '\t' | '\r' | '\n');
-    let begins = |at: usize| cell[..at].trim_end_matches([' ', '"']).chars().next_back().is_none_or(ends);
-    let letters =
-        cell.char_indices().filter(|(_, c)| matches!(c, '=' | '+' | '-' | '@' | '＝' | '＋' | '－' | '＠'));
-    letters.filter(|(at, _)| begins(*at)).collect()
 }
