@@ -50,6 +50,8 @@ struct Ignored(Arc<Mutex<BTreeSet<String>>>);
 #[derive(Clone, Debug, Default)]
 pub struct Params {
     given: Vec<(String, Given)>,
+    /// The values that a later one of the same name replaced.
+    replaced: Vec<(String, Given)>,
     ignored: Ignored,
 }
 
@@ -76,7 +78,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
         let known = parts.extensions.get::<Arc<Known>>().and_then(|known| known.0.get(route));
         let query = parts.uri.query().unwrap_or_default();
         let ignored = parts.extensions.get::<Ignored>().cloned().unwrap_or_default();
-        let params = Self { given: Vec::new(), ignored }.with(query, known.map_or(&[], Vec::as_slice))?;
+        let params = Self { ignored, ..Self::default() }.with(query, known.map_or(&[], Vec::as_slice))?;
         // A garbled filter finds nothing, but a write would store the garbled text.
         let garbled = params.given.iter().find(|(_, given)| given.typed.contains('\u{fffd}'));
         match garbled {
@@ -122,8 +124,8 @@ impl Params {
             None => self.given.push((name, given)),
             Some(at) if given.typed.is_empty() || self.given[at].1 == given => {}
             Some(at) => {
-                self.given[at].1 = given;
                 self.ignore(&name);
+                self.replaced.push((name, std::mem::replace(&mut self.given[at].1, given)));
             }
         }
     }
@@ -152,6 +154,15 @@ impl Params {
     #[must_use]
     pub fn words(&self, name: &str) -> Option<&str> {
         self.given(name).map(|given| given.form.as_str()).filter(|text| !text.is_empty())
+    }
+
+    /// The distinct, non-empty values of a parameter that may be repeated, sorted.
+    #[must_use]
+    pub fn all(&self, name: &str) -> Vec<&str> {
+        self.ignored.0.lock().remove(name);
+        let named = self.replaced.iter().chain(&self.given).filter(|(known, _)| known == name);
+        let values: BTreeSet<&str> = named.map(|(_, given)| given.typed.as_str()).collect();
+        values.into_iter().filter(|value| !value.is_empty()).collect()
     }
 
     /// All parameters whose names have this prefix, with the rest of the name. Empty values are included.
