@@ -72,6 +72,20 @@ impl Hours {
         None
     }
 
+    /// The milliseconds between `from` and `to` during which it is open.
+    #[must_use]
+    pub fn open_time(&self, from: Time, to: Time) -> u64 {
+        let (Some(first), Some(last)) = (self.local(from), self.local(to)) else { return 0 };
+        let dates = first.date().series(1.day()).take_while(|date| *date <= last.date());
+        let (mut counted_to, mut open) = (from, 0);
+        for (start, end) in dates.flat_map(|date| self.ranges_on(date)) {
+            // Ranges may overlap.
+            open += end.min(to).since(start.max(counted_to));
+            counted_to = counted_to.max(end);
+        }
+        open
+    }
+
     /// The start and end of each range of this day, in the order of their starts.
     fn ranges_on(&self, date: Date) -> impl Iterator<Item = (Time, Time)> {
         let (weekday, is_closed) = (number(date.weekday()), self.closed.contains(&date.to_string()));
