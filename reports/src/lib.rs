@@ -1,6 +1,15 @@
 //! Report arithmetic. It has no chat logic and does no I/O.
 
-mod measure;
+mod dimension;
+pub mod encoding;
+mod interval;
+pub mod measure;
+mod quarter;
 pub mod table;
+mod vector;
 
+pub use dimension::{Dimension, Dimensions};
+pub use interval::IntervalRow;
 pub use measure::{Measure, WAIT_CLASSES};
+pub use quarter::{Day, Quarter};
+pub use vector::{Basis, Vector};

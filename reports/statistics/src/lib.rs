@@ -1,1 +1,3 @@
 //! Derives statistics from journals, stores them and answers reports.
+
+pub mod rows;

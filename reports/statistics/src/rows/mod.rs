@@ -1,0 +1,66 @@
+//! Interval and rollup rows in the table `statistics`: their keys, their bodies, and how rollups are summed.
+//!
+//! | Row | Partition key | Clustering key |
+//! |---|---|---|
+//! | Interval | `i`, quarter hour | journal |
+//! | Quarter-hour rollup | `q`, dimension, day (week for units), bucket | day, value, unit |
+//! | Daily rollup | `d`, dimension, week | day, value, unit |
+//!
+//! Rows are emptied by overwriting them, never deleted.
+
+pub(crate) mod intervals;
+pub(crate) mod keys;
+pub(crate) mod rollups;
+
+use bytes::Bytes;
+use holdfast_core::limits;
+use holdfast_core::store::rows::{ReadError, Row, Rows, Slice, Table};
+
+pub use intervals::{interval_mutation, read_interval, read_intervals};
+pub use keys::{Resolution, RollupKey};
+pub use rollups::{DayRollups, QuarterSums, RollupChange};
+
+/// The unread part of a range of one partition.
+#[derive(Clone, Debug)]
+pub(crate) struct Range {
+    pub partition: Bytes,
+    pub from: Bytes,
+    /// Exclusive.
+    pub to: Option<Bytes>,
+}
+
+impl Range {
+    /// Reads one page, and returns what remains after it.
+    pub async fn page(self, rows: &dyn Rows) -> Result<(Vec<Row>, Option<Self>), ReadError> {
+        let slice = Slice {
+            table: Table::Statistics,
+            partition: self.partition.clone(),
+            from: self.from,
+            to: self.to.clone(),
+            limit: limits::STORE_PAGE_ROWS,
+            bytes: limits::PAGE_BYTES,
+            reverse: false,
+        };
+        let page = rows.read(slice).await?;
+        let last = page.rows.last().filter(|_| page.more);
+        let rest =
+            last.map(|last| Self { partition: self.partition, from: after(&last.clustering), to: self.to });
+        Ok((page.rows, rest))
+    }
+
+    /// Reads all pages.
+    pub async fn all(self, rows: &dyn Rows) -> Result<Vec<Row>, ReadError> {
+        let (mut found, mut rest) = (Vec::new(), Some(self));
+        while let Some(range) = rest {
+            let (mut page, next) = range.page(rows).await?;
+            found.append(&mut page);
+            rest = next;
+        }
+        Ok(found)
+    }
+}
+
+/// The smallest clustering key after this one.
+pub(crate) fn after(key: &[u8]) -> Bytes {
+    [key, &[0]].concat().into()
+}
