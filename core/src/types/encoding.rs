@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
+use super::{AgentId, Audience, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
 use crate::codec::{Decoded, Field, Fields, Peer, Store, Writer, newtypes, not_redacted};
 
 not_redacted!(AgentId, Audience, MessageId, PartyId, ReservationId, Seq, SessionId, Time);
@@ -15,6 +15,24 @@ impl<F> Field<F> for SessionId {
 
     fn get(row: &Fields<'_, F>, key: u64) -> Decoded<Self> {
         Ok(Self(row.get::<u128>(key)?.to_be_bytes()))
+    }
+}
+
+/// A nested row with either the session, or the agent and the run.
+impl<F> Field<F> for JournalId {
+    fn put(&self, row: &mut Writer<'_, F>, key: u64) {
+        row.nested(key, |row| match self {
+            Self::Session(session) => row.put(1, session),
+            Self::Agent(agent, run) => {
+                row.put(2, agent);
+                row.put(3, run);
+            }
+        });
+    }
+
+    fn get(row: &Fields<'_, F>, key: u64) -> Decoded<Self> {
+        let row = row.nested(key)?;
+        Ok(if row.has(1) { Self::Session(row.get(1)?) } else { Self::Agent(row.get(2)?, row.get(3)?) })
     }
 }
 

@@ -10,8 +10,9 @@ use crate::routing::WaitReport;
 use crate::runtime::oneshot;
 use crate::session::input::{ActRequest, FromAgent, ReservationReply};
 use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
+use crate::store::journal::epoch_start::Chain;
 use crate::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
-use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId};
+use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
 
 /// Where the result of a change goes.
 #[derive(Debug)]
@@ -131,6 +132,14 @@ impl Query {
     }
 }
 
+/// See [`super::request::Request::Published`].
+#[derive(Debug)]
+pub struct PublishedQuery {
+    pub journal: JournalId,
+    pub load: bool,
+    pub reply: oneshot::Sender<Result<Chain, RequestError>>,
+}
+
 /// Something for a worker.
 #[derive(Debug)]
 pub enum Msg {
@@ -144,6 +153,9 @@ pub enum Msg {
     OwnersChanged,
     /// Say when the journals of the active list have been read.
     Recovered(oneshot::Sender<()>),
+    Published(PublishedQuery),
+    /// The maintenance jobs have used up their timestamps, so the shard needs a new epoch.
+    RenewEpoch,
     /// End, when nothing is in flight any more or so much time has passed. Nothing new is decided.
     Stop(oneshot::Sender<()>, Duration),
 }

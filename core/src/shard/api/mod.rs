@@ -4,6 +4,7 @@
 
 pub mod access;
 mod agent_summary;
+pub mod background;
 pub mod capacity;
 pub mod contacts;
 pub mod messages;
@@ -382,6 +383,7 @@ pub trait SessionRouter: Send + Sync + 'static {
 pub trait StaffRouter:
     SessionRouter
     + access::Accounts
+    + background::Background
     + parking::ParkingLists
     + messaging::replay::WebhookReplay
     + messaging::inbound::ChannelInbox

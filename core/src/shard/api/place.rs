@@ -2,7 +2,7 @@
 
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::types::{AgentId, SessionId};
+use crate::types::{AgentId, JournalId, SessionId};
 
 /// A session's shard: XXH3-64 of the 16 bytes of its id, modulo the number of shards.
 #[must_use]
@@ -14,6 +14,15 @@ pub fn shard_of_session(id: SessionId, shards: u16) -> u16 {
 #[must_use]
 pub fn shard_of_agent(id: &AgentId, shards: u16) -> u16 {
     place(format!("a{}", id.0).as_bytes(), shards)
+}
+
+/// The shard of a session or of an agent's day.
+#[must_use]
+pub fn shard_of_journal(id: &JournalId, shards: u16) -> u16 {
+    match id {
+        JournalId::Session(session) => shard_of_session(*session, shards),
+        JournalId::Agent(agent, _) => shard_of_agent(agent, shards),
+    }
 }
 
 /// The shard whose owner runs the matchmaker.

@@ -11,7 +11,8 @@ use crate::contact::{ContactRequest, Outcome};
 use crate::routing::WaitReport;
 use crate::session::input::ActRequest;
 use crate::store::journal::Epoch;
-use crate::types::{AgentId, MessageId, PartyId, Seq, SessionId};
+use crate::store::journal::epoch_start::Chain;
+use crate::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId};
 
 /// A request to an owner.
 #[rustfmt::skip]
@@ -65,6 +66,9 @@ pub enum Request {
     /// Continues a closed conversation in a new one, for its customer. Any node serves it.
     #[peer(220)]
     Reopen { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId },
+    /// Which rows of a journal are published. With `load`, the owner starts to load it if necessary.
+    #[peer(240)]
+    Published { #[peer(240)] journal: JournalId, #[peer(241)] load: bool },
 }
 
 /// Also writes the unused field `known`, without which the first release rejects the request.
@@ -85,6 +89,7 @@ impl Request {
             Self::ChangeAgent { agent, .. } | Self::AgentSummary { agent } => {
                 place::shard_of_agent(agent, shards)
             }
+            Self::Published { journal, .. } => place::shard_of_journal(journal, shards),
             Self::QueuePosition { .. }
             | Self::WaitReport { .. }
             | Self::QueueStats
@@ -133,6 +138,9 @@ pub enum Response {
         #[peer(2)]
         receipt: Receipt,
     },
+    /// The chain of the published events; empty if the journal is not in memory or not claimed yet.
+    #[peer(240)]
+    Published(#[peer(240)] Chain),
 }
 
 /// A response of the wrong kind is the other node's bug. The outcome is then reported as unknown, which is
@@ -171,6 +179,8 @@ of_kind! {
     into_contact -> Outcome: Self::Contact(outcome) => *outcome;
     /// The reopened conversation.
     into_reopened -> (SessionId, Receipt): Self::Reopened { session, receipt } => (session, receipt);
+    /// The chain of the published events.
+    into_published -> Chain: Self::Published(chain) => chain;
     /// All queues.
     into_queues -> BTreeMap<String, QueueStatus>: Self::Queues(queues) => queues;
     /// Conversations and agents.

@@ -1,7 +1,7 @@
 //! The configuration on this node: the active version with its secrets resolved, and a summary of earlier
 //! versions. Never parses and never stores.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
@@ -24,6 +24,8 @@ pub struct Centers {
     writing: Mutex<()>,
     /// Held while an earlier version is read, so that each is parsed once.
     pub(super) reading_former: futures_util::lock::Mutex<()>,
+    /// Versions that background consumers asked for, the latest first; `None` if unreadable.
+    pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,
     secret_directory: SecretDirectory,
     /// The standard responses in force.
     responses: ArcSwap<Document>,
@@ -128,6 +130,7 @@ impl Centers {
             known: ArcSwap::default(),
             writing: Mutex::default(),
             reading_former: futures_util::lock::Mutex::default(),
+            cached_versions: futures_util::lock::Mutex::default(),
             secret_directory,
             responses: ArcSwap::default(),
             renewed: watch::channel(0).0,
@@ -206,6 +209,7 @@ impl Centers {
                     && !known.former.services.contains_key(name)
             }
             Wanted::Agent(agent) => !known.knew(agent),
+            Wanted::AllAgents => true,
         };
         (may_have && below > 1).then_some(below)
     }
@@ -287,6 +291,13 @@ impl Centers {
     #[must_use]
     pub fn knew(&self, agent: &AgentId) -> bool {
         self.known.load().knew(agent)
+    }
+
+    /// The agents of all versions that were read, and of single sign-on.
+    #[must_use]
+    pub fn known_agents(&self) -> BTreeSet<AgentId> {
+        let known = self.known.load();
+        known.people.keys().chain(known.declared.agents.keys()).chain(&known.former.agents).cloned().collect()
     }
 
     /// A service as those see it who are in it: in the version in force. One that is gone is seen as the latest version had it: an open

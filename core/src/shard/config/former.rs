@@ -15,6 +15,8 @@ pub enum Wanted {
     Service(String, u64),
     /// An agent who is signed in.
     Agent(AgentId),
+    /// The agents of all versions.
+    AllAgents,
 }
 
 /// A summary of the earlier versions that were read.

@@ -1,6 +1,8 @@
 //! Versioned configuration in the store: one row per version, numbered by whoever applies first. Never decides what a
 //! version means; the node that applies parses it before it is stored.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 
 use crate::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
@@ -17,6 +19,8 @@ use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 /// The kind of configuration that a contact center is.
 const KIND: &[u8] = b"center";
+/// Earlier versions that stay parsed for background consumers.
+const CACHED_VERSIONS: usize = 16;
 
 /// Activates the versions above the active one. A node that has none reads only the newest, so that its
 /// startup time does not depend on the number of versions.
@@ -69,6 +73,35 @@ pub async fn load_former(
         centers.add_former((version, below), parsed.as_ref().ok().map(|parsed| &parsed.center));
     }
     Ok(())
+}
+
+/// One version; `None` if it is missing or cannot be parsed.
+pub async fn version(
+    (rows, runtime): (&dyn Rows, &dyn Runtime),
+    centers: &Centers,
+    version: u64,
+) -> Result<Option<Arc<Center>>, ReadError> {
+    let current = centers.current();
+    if version == current.version {
+        return Ok(Some(current));
+    }
+    let mut cache = centers.cached_versions.lock().await;
+    let cached = cache.iter().position(|(known, _)| *known == version).and_then(|at| cache.remove(at));
+    let center = match cached {
+        Some((_, center)) => center,
+        None => {
+            let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
+            let parsed = off_thread(runtime, move || decode(&row)).await;
+            let parsed = parsed.ok_or_else(|| ReadError("the node is stopping".to_owned()))?;
+            if let Err(error) = &parsed {
+                tracing::warn!(version, %error, "an earlier configuration version cannot be read and is skipped");
+            }
+            parsed.ok().map(|parsed| Arc::new(parsed.center))
+        }
+    };
+    cache.push_front((version, center.clone()));
+    cache.truncate(CACHED_VERSIONS);
+    Ok(center)
 }
 
 /// The highest stored version from `from` to below `to`.

@@ -5,6 +5,7 @@ pub mod agent_days;
 #[deny(clippy::wildcard_enum_match_arm)]
 pub mod channel_ids;
 pub mod idempotency;
+pub mod journals;
 pub mod reading;
 pub mod records;
 pub mod threads;

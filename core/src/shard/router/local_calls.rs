@@ -7,7 +7,9 @@ use crate::limits;
 use crate::runtime::oneshot;
 use crate::session::input::ActRequest;
 use crate::shard::api::contacts::ToDirectory;
-use crate::shard::api::messages::{PendingReply, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession};
+use crate::shard::api::messages::{
+    PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
+};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Mailbox, Principal, RequestError, Wait};
 use crate::shard::services::local::{LocalShards, Unsent};
@@ -70,6 +72,11 @@ impl LocalCalls {
                 let (reply, answer) = oneshot::channel();
                 let sent = self.local_shards.directory(ToDirectory { request: *request, reply });
                 answered(sent, answer, |outcome| Response::Contact(Box::new(outcome)))
+            }
+            Request::Published { journal, load } => {
+                let (reply, answer) = oneshot::channel();
+                let sent = self.local_shards.published(PublishedQuery { journal, load, reply });
+                answered(sent, answer, Response::Published)
             }
             Request::Recovered { shard, .. } => self.recovered(shard),
             // No worker knows these: `server` says them for its node.

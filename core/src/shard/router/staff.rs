@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::source::NodeSource;
 use crate::agent::event::AgentEvent;
 use crate::center::Person;
 use crate::runtime::watch;
+use crate::shard::api::background::{Background, JournalSource, MaintenanceJob};
 use crate::shard::api::overview::Seen;
 use crate::shard::api::parking::{Paging, ParkingLists};
 use crate::shard::api::queues::QueueStatus;
@@ -116,6 +118,16 @@ impl<R: NodeRouter> StaffRouter for R {
 
     fn keeps_house(&self) -> bool {
         self.has_matchmaker()
+    }
+}
+
+impl<R: NodeRouter> Background for R {
+    fn journals(&self) -> Arc<dyn JournalSource> {
+        Arc::new(NodeSource { services: Arc::new(self.services().clone()), send: self.sender() })
+    }
+
+    fn maintain(&self, job: Arc<dyn MaintenanceJob>) {
+        self.services().maintenance_jobs.send_modify(|jobs| jobs.push(job));
     }
 }
 

@@ -9,7 +9,7 @@ use crate::contact::{ContactRequest, Identification, Identify, Outcome};
 use crate::limits;
 use crate::runtime::{mpsc, oneshot, watch};
 use crate::shard::api::contacts::{DirectoryError, ToDirectory, identification};
-use crate::shard::api::messages::{Msg, ToAgent, ToMatchmaker, ToSession};
+use crate::shard::api::messages::{Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::{RequestError, Wait, place};
 use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
@@ -121,6 +121,23 @@ impl LocalShards {
         let (reply, recovered) = oneshot::channel();
         self.send(shard, Msg::Recovered(reply)).map_err(|unsent| unsent.map(drop))?;
         Ok(recovered)
+    }
+
+    /// Asks a worker of this node which rows of a journal are published.
+    pub fn published(&self, query: PublishedQuery) -> Result<(), Unsent<()>> {
+        let shard = place::shard_of_journal(&query.journal, self.count());
+        self.send(shard, Msg::Published(query)).map_err(|unsent| unsent.map(drop))
+    }
+
+    /// Asks a worker of this node to end its epoch, and waits for room in its queue.
+    pub fn renew_epoch(&self, shard: u16) -> Wait<()> {
+        let worker = self.shards[usize::from(shard)].read().clone();
+        Box::pin(async move {
+            if let Some(worker) = worker {
+                // If the worker has ended, so has its epoch.
+                let _ = worker.send(Msg::RenewEpoch).await;
+            }
+        })
     }
 
     /// Creates the inbox of a contact directory that starts on this node. It is gone when the inbox is dropped.

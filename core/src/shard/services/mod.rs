@@ -7,9 +7,10 @@ pub mod recovery;
 use std::sync::Arc;
 
 use crate::center::Person;
-use crate::runtime::Runtime;
+use crate::runtime::{Runtime, watch};
 use crate::session::Refusal;
 use crate::shard::api::access::Access;
+use crate::shard::api::background::MaintenanceJob;
 use crate::shard::api::outbound::OutboundPort;
 use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
@@ -57,6 +58,8 @@ pub struct NodeServices {
     pub secret: [u8; 32],
     /// Keyed hashes, with a key that is derived from the secret.
     pub hasher: Hasher,
+    /// The jobs that run beside the contact directory.
+    pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
 }
 
 impl NodeServices {

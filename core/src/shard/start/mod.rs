@@ -129,12 +129,12 @@ pub async fn start_reaching(
         workers.start(shard, epoch);
     }
     crate::metrics::shard().shards_owned.set(i64::from(shards));
-    let node = runtime.clone();
+    let (node, running) = (runtime.clone(), Arc::downgrade(&workers));
     runtime.spawn(Box::pin(async move {
         while let Some(ended) = ends.recv().await {
             match ended.how {
                 Some(End::Stopped) => {}
-                Some(End::UsedUp) => node.give_up("a shard's list counter is exhausted"),
+                Some(End::UsedUp) => running.upgrade().iter().for_each(|workers| workers.renew(&ended)),
                 Some(End::Deposed) => node.give_up("the node was evicted"),
                 None => node.give_up("a shard worker failed"),
             }
@@ -182,6 +182,7 @@ pub async fn services(
         outside: Arc::new(NoOutbound),
         hasher: Hasher::new(&secret),
         secret,
+        maintenance_jobs: Default::default(),
     })
 }
 

@@ -12,7 +12,7 @@
 //! | `effects` | Requests to the matchmaker, other journals and external systems |
 //! | `timers`, `center` | Deadlines; configuration changes |
 //! | `dormant`, `archive` | Unload a journal, with a wake-up or as a record |
-//! | `workers` | Starts and stops the workers of an incarnation |
+//! | `workers`, `maintenance` | Start and stop the workers of an incarnation, and the maintenance jobs |
 
 mod append;
 mod archive;
@@ -21,6 +21,7 @@ mod consult_metrics;
 mod dormant;
 mod effects;
 mod journal;
+mod maintenance;
 mod open;
 mod publish;
 mod read;
@@ -366,6 +367,8 @@ impl Worker {
                 self.recovering.push(reply);
                 self.notify_recovered();
             }
+            Msg::Published(query) => self.report_published(journals, query),
+            Msg::RenewEpoch => self.stamps.use_up(),
             Msg::Stop(done, within) => self.begin_stop(journals, done, within),
         }
     }

@@ -7,7 +7,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::FutureExt;
-use futures_util::future::{Either, select};
+use futures_util::future::{Either, join, select};
+use parking_lot::Mutex;
 
 use crate::runtime::{mpsc, oneshot};
 use crate::shard::api::messages::Msg;
@@ -16,6 +17,7 @@ use crate::shard::directory::Directory;
 use crate::shard::fence::FenceChecks;
 use crate::shard::matchmaker::MatchmakerTask;
 use crate::shard::services::NodeServices;
+use crate::shard::worker::maintenance::{Maintenance, StopJobs};
 use crate::shard::worker::{End, Worker, WorkerServices};
 use crate::store::journal::Epoch;
 use crate::store::rows::Pending;
@@ -33,6 +35,8 @@ pub struct Ended {
 pub struct ShardWorkers {
     shared: WorkerServices,
     ended: mpsc::Sender<Ended>,
+    /// Stops the maintenance jobs of the latest epoch.
+    jobs: Mutex<StopJobs>,
 }
 
 impl ShardWorkers {
@@ -40,7 +44,8 @@ impl ShardWorkers {
     #[must_use]
     pub fn new(services: &NodeServices, fence_checks: FenceChecks) -> (Arc<Self>, mpsc::Receiver<Ended>) {
         let (ended, ends) = mpsc::channel(usize::from(services.local_shards.count()) + 1);
-        (Arc::new(Self { shared: WorkerServices { services: services.clone(), fence_checks }, ended }), ends)
+        let shared = WorkerServices { services: services.clone(), fence_checks };
+        (Arc::new(Self { shared, ended, jobs: Mutex::default() }), ends)
     }
 
     /// Starts the worker of a newly granted shard. It keeps nothing from an earlier epoch.
@@ -68,10 +73,20 @@ impl ShardWorkers {
         }));
     }
 
+    /// Restarts a shard in its next epoch, on a node that owns all shards.
+    pub fn renew(&self, ended: &Ended) {
+        self.start(ended.shard, Epoch::new(ended.epoch.generation(), ended.epoch.counter() + 1));
+        self.shared.local_shards.owners_changed();
+    }
+
     /// Stops a shard's worker permanently, once it has no writes in flight or `within` has passed.
     pub async fn stop(&self, shard: u16, within: Duration) {
         if shard == place::shard_of_matchmaker(self.shared.local_shards.count()) {
             self.shared.local_shards.leave_matchmaker();
+        }
+        if shard == place::shard_of_directory(self.shared.local_shards.count()) {
+            let jobs = self.jobs.lock().clone();
+            jobs.stop().await;
         }
         let Some(worker) = self.shared.local_shards.leave(shard) else { return };
         let (done, ended) = oneshot::channel();
@@ -91,14 +106,18 @@ impl ShardWorkers {
         }
     }
 
-    /// The contact directory, if this is its shard.
+    /// The contact directory and the maintenance jobs, if this is their shard.
     fn directory(&self, shard: u16, epoch: Epoch) -> Pending<Infallible> {
         let WorkerServices { services, fence_checks } = &self.shared;
         if shard != place::shard_of_directory(services.local_shards.count()) {
             return Box::pin(std::future::pending());
         }
         let directory = Directory::new(services.clone(), fence_checks.clone(), epoch);
-        Box::pin(directory.run(services.local_shards.enter_directory()))
+        let directory = directory.run(services.local_shards.enter_directory());
+        let stop = StopJobs::default();
+        *self.jobs.lock() = stop.clone();
+        let maintenance = Maintenance::new(self.shared.clone(), shard, epoch, stop).run();
+        Box::pin(join(directory, maintenance).map(|(never, _)| never))
     }
 
     fn start_matchmaker(&self) {

@@ -95,6 +95,11 @@ impl ListClock {
     pub fn nearly_used_up(&self) -> bool {
         self.k > K_MAX - 4096
     }
+
+    /// Skips ahead until [`Self::nearly_used_up`] holds.
+    pub fn use_up(&mut self) {
+        self.k = self.k.max(K_MAX - 4095);
+    }
 }
 
 /// Lists a journal as active.

@@ -48,6 +48,7 @@ impl PeerRights {
             Request::QueueStats | Request::WaitReport { .. } => Err(Denied("queues")),
             Request::Contact(_) => Err(Denied("contact")),
             Request::Recovered { .. } => Err(Denied("recovered")),
+            Request::Published { .. } => Err(Denied("journal")),
             Request::StoreAnswers => Err(Denied("store")),
             Request::Overview => Err(Denied("overview")),
         }
@@ -83,6 +84,7 @@ impl PeerRights {
             | Response::Queues(_)
             | Response::Contact(_)
             | Response::Yes
+            | Response::Published(_)
             | Response::Overview(_)
             | Response::Reopened { .. } => response,
         }

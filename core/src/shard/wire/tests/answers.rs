@@ -37,6 +37,7 @@ kinds!(kind, KINDS, Answer, {
     Answer(Ok(Response::Yes)) => "yes",
     Answer(Ok(Response::Overview(_))) => "overview",
     Answer(Ok(Response::Reopened { .. })) => "reopened",
+    Answer(Ok(Response::Published(_))) => "published",
 });
 
 fn page() -> impl Strategy<Value = EventPage> {
@@ -297,6 +298,7 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("position-none", Response::Position(None, None)),
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
+        ("published", Response::Published(vec![(crate::store::journal::Epoch(806), Seq(9))])),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),
         ("overview", Response::Overview(an_overview().into())),
         ("overview-bare", Response::Overview(Box::default())),

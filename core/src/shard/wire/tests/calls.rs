@@ -14,7 +14,7 @@ use crate::session::event::Notice;
 use crate::session::input::Act;
 use crate::shard::api::request::Request;
 use crate::store::journal::Epoch;
-use crate::types::{MessageId, Seq};
+use crate::types::{JournalId, MessageId, Seq};
 
 fn call() -> impl Strategy<Value = Request> {
     let act =
@@ -33,6 +33,7 @@ fn call() -> impl Strategy<Value = Request> {
         2 => (agent(), id(), act.boxed()).prop_map(|(agent, id, act)| Request::ChangeAgent { agent, id, act }),
         1 => agent().prop_map(|agent| Request::AgentSummary { agent }),
         1 => session().prop_map(|session| Request::QueuePosition { session }),
+        1 => session().prop_map(|id| Request::Published { journal: JournalId::Session(id), load: false }),
         1 => Just(Request::QueueStats),
         1 => Just(Request::StoreAnswers),
         1 => Just(Request::Overview),
@@ -76,6 +77,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
         ("store", Request::StoreAnswers),
         ("overview", Request::Overview),
+        ("published", Request::Published { journal: JournalId::Agent(ann(), 4), load: true }),
         ("reopen", Request::Reopen { session: SESSION, party: crate::types::PartyId(1) }),
     ];
     let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));

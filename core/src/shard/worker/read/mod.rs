@@ -3,6 +3,7 @@
 
 mod authors;
 mod originals;
+mod published;
 
 pub(super) use originals::Originals;
 

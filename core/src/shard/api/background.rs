@@ -1,0 +1,105 @@
+//! The ports for background work: a source of journals on every node, and jobs that run on one node at a time.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::Wait;
+use crate::agent::event::AgentEvent;
+use crate::center::Center;
+use crate::runtime::Runtime;
+use crate::session::Session;
+use crate::session::event::Event;
+use crate::store::rows::{ReadError, Rows};
+use crate::types::{AgentId, SessionId};
+
+/// All published events of a journal, for every audience.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Journal<E> {
+    /// In order from event 1, without gaps; never empty.
+    pub events: Vec<E>,
+    /// Whether the events come from the record, so that no more will follow.
+    pub is_archived: bool,
+}
+
+impl Journal<Event> {
+    /// The conversation's state after its last event.
+    #[must_use]
+    pub fn replay(&self, id: SessionId) -> Session {
+        let mut session = Session::new(id);
+        self.events.iter().for_each(|event| session.apply(event));
+        session
+    }
+}
+
+/// Why a journal or a configuration version was not read.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum SourceError {
+    /// The store or the journal's owner did not respond. A later attempt may succeed.
+    #[error("temporarily unavailable: {0}")]
+    Unavailable(String),
+    /// The journal is damaged, quarantined or too large. A consumer logs its id and continues.
+    #[error("unreadable: {0}")]
+    Unreadable(String),
+}
+
+impl From<ReadError> for SourceError {
+    fn from(error: ReadError) -> Self {
+        Self::Unavailable(error.0)
+    }
+}
+
+/// The result of a read; `None` if the journal or version does not exist.
+pub type Sourced<T> = Wait<Result<Option<T>, SourceError>>;
+
+/// Reads any journal from any node. It checks no permissions, does not load dormant journals, and does not
+/// keep open ones in memory. A result has at least the events that were published before the call, unless an
+/// evicted owner responded; a consumer that knows a later event reads again.
+pub trait JournalSource: Send + Sync + 'static {
+    /// The store.
+    fn rows(&self) -> Arc<dyn Rows>;
+
+    /// The node's clock and tasks.
+    fn runtime(&self) -> Arc<dyn Runtime>;
+
+    /// The active configuration.
+    fn center(&self) -> Arc<Center>;
+
+    /// One version of the configuration; `None` also if it cannot be parsed. Recently used ones are cached.
+    fn center_version(&self, version: u64) -> Sourced<Arc<Center>>;
+
+    /// Every agent of any configuration version or of single sign-on. The first call parses all versions.
+    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>>;
+
+    /// A conversation, whether open, dormant or archived.
+    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>>;
+
+    /// One of an agent's working days, which are counted from 1.
+    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>>;
+}
+
+/// A job's right to write, for one epoch of the contact directory's shard.
+pub trait Lease: Send + Sync + 'static {
+    /// A write timestamp above those of all earlier epochs and all earlier calls (rule 20). An epoch has four
+    /// million. When they run out, the call never completes and the job restarts in a new epoch.
+    fn stamp(&self) -> Wait<i64>;
+
+    /// Completes after a clean fence check that began after the call (rule 10), and never on an evicted node.
+    fn confirm(&self) -> Wait<()>;
+}
+
+/// Work that runs on the owner of the contact directory's shard, in a task of its own.
+pub trait MaintenanceJob: Send + Sync + 'static {
+    /// Starts the job after the fences are stored (rule 4). The future is dropped at any await before the shard
+    /// is released (rule 13), and the release waits for that, so it must not compute for long between awaits.
+    /// After a panic the job is started again.
+    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()>;
+}
+
+/// A node's support for background work.
+pub trait Background {
+    /// Reads journals, configuration versions and the store.
+    fn journals(&self) -> Arc<dyn JournalSource>;
+
+    /// Registers a job. Every node registers the same jobs when it starts.
+    fn maintain(&self, job: Arc<dyn MaintenanceJob>);
+}

@@ -1,0 +1,120 @@
+//! A node's [`JournalSource`]. The owner only says which rows are published; this node reads and decodes them.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::staff::Sender;
+use crate::agent::event::AgentEvent;
+use crate::center::Center;
+use crate::runtime::Runtime;
+use crate::session::event::Event;
+use crate::shard::api::background::{Journal, JournalSource, SourceError, Sourced};
+use crate::shard::api::request::{Request, Response};
+use crate::shard::api::{RequestError, Wait};
+use crate::shard::config::former::Wanted;
+use crate::shard::config::{people, versions};
+use crate::shard::history::journals::{self, Decode, Unarchived};
+use crate::shard::services::NodeServices;
+use crate::store::codec::{decode_agent_event, decode_event};
+use crate::store::journal::epoch_start::Chain;
+use crate::store::rows::Rows;
+use crate::types::{AgentId, JournalId, SessionId};
+
+/// The pauses, in milliseconds, while an owner loads and claims a journal.
+const OWNER_PAUSES: [u64; 5] = [10, 40, 150, 500, 1_500];
+
+#[derive(Clone)]
+pub(super) struct NodeSource {
+    pub(super) services: Arc<NodeServices>,
+    pub(super) send: Sender,
+}
+
+impl NodeSource {
+    async fn read<E>(self, id: JournalId, decode: Decode<E>) -> Result<Option<Journal<E>>, SourceError> {
+        let rows = &*self.services.rows;
+        let archived = |events| Journal { events, is_archived: true };
+        // Archiving may overlap either read, so a failure or an absence counts only if the record confirms it.
+        let first = match journals::archived(rows, &id, decode).await {
+            Ok(Some(events)) => return Ok(Some(archived(events))),
+            Ok(None) => self.read_open(&id, decode).await,
+            Err(error) => Err(error),
+        };
+        if matches!(first, Ok(Some(_))) {
+            return first;
+        }
+        journals::archived(rows, &id, decode).await?.map_or(first, |events| Ok(Some(archived(events))))
+    }
+
+    async fn read_open<E>(
+        &self,
+        id: &JournalId,
+        decode: Decode<E>,
+    ) -> Result<Option<Journal<E>>, SourceError> {
+        let Some(chain) = self.published(id).await? else { return Ok(None) };
+        let events = journals::along(&*self.services.rows, id, &chain, decode).await?;
+        Ok(Some(Journal { events, is_archived: false }))
+    }
+
+    /// The chain of the published events; `None` if the journal has no rows.
+    async fn published(&self, id: &JournalId) -> Result<Option<Chain>, SourceError> {
+        let mut pauses = OWNER_PAUSES.into_iter();
+        let mut load = false;
+        loop {
+            let sent = (self.send)(Request::Published { journal: id.clone(), load }).await;
+            match sent.and_then(Response::into_published) {
+                Ok(chain) if chain.is_empty() => {}
+                Ok(chain) => return Ok(Some(chain)),
+                Err(error @ RequestError::Quarantined) => {
+                    return Err(SourceError::Unreadable(error.to_string()));
+                }
+                Err(error) => return Err(SourceError::Unavailable(error.to_string())),
+            }
+            match journals::unarchived(&*self.services.rows, id).await? {
+                Unarchived::Empty => return Ok(None),
+                Unarchived::Final(chain) => return Ok(Some(chain)),
+                Unarchived::Undecided => load = true,
+            }
+            let late = || SourceError::Unavailable("the owner has not loaded the journal yet".to_owned());
+            self.services.runtime.sleep(Duration::from_millis(pauses.next().ok_or_else(late)?)).await;
+        }
+    }
+}
+
+impl JournalSource for NodeSource {
+    fn rows(&self) -> Arc<dyn Rows> {
+        self.services.rows.clone()
+    }
+
+    fn runtime(&self) -> Arc<dyn Runtime> {
+        self.services.runtime.clone()
+    }
+
+    fn center(&self) -> Arc<Center> {
+        self.services.centers.current()
+    }
+
+    fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {
+        let services = self.services.clone();
+        Box::pin(async move {
+            Ok(versions::version((&*services.rows, &*services.runtime), &services.centers, version).await?)
+        })
+    }
+
+    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+        let services = self.services.clone();
+        Box::pin(async move {
+            services.load_former(Wanted::AllAgents).await?;
+            people::load(&*services.rows, &services.centers).await?;
+            Ok(services.centers.known_agents())
+        })
+    }
+
+    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+        Box::pin(self.clone().read(JournalId::Session(id), decode_event))
+    }
+
+    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {
+        Box::pin(self.clone().read(JournalId::Agent(agent, run), decode_agent_event))
+    }
+}

@@ -1,0 +1,110 @@
+//! Runs the maintenance jobs while this node owns the contact directory's shard. Each job has its own task, so
+//! that its computing does not delay the shard's worker.
+
+use std::convert::Infallible;
+use std::panic::AssertUnwindSafe;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::FutureExt;
+use futures_util::future::select;
+use parking_lot::Mutex;
+
+use super::WorkerServices;
+use crate::runtime::{Runtime, watch};
+use crate::shard::api::Wait;
+use crate::shard::api::background::{Lease, MaintenanceJob};
+use crate::store::journal::Epoch;
+use crate::store::journal::lists::ListClock;
+use crate::store::rows::FenceState;
+
+/// The pause before a job that panicked is started again.
+const RESTART_AFTER: Duration = Duration::from_secs(30);
+
+/// The jobs of one epoch. Dropping it tells them to stop.
+pub(super) struct Maintenance {
+    shared: WorkerServices,
+    lease: Arc<dyn Lease>,
+    stop: StopJobs,
+}
+
+/// Stops the jobs of one epoch. Each running job holds a receiver.
+#[derive(Clone, Default)]
+pub(super) struct StopJobs(watch::Sender<bool>);
+
+impl StopJobs {
+    /// Completes when every job has been dropped.
+    pub(super) async fn stop(self) {
+        self.0.send_replace(true);
+        self.0.closed().await;
+    }
+}
+
+impl Maintenance {
+    pub(super) fn new(shared: WorkerServices, shard: u16, epoch: Epoch, stop: StopJobs) -> Self {
+        let lease = EpochLease { shared: shared.clone(), shard, stamps: Mutex::new(ListClock::new(epoch)) };
+        Self { shared, lease: Arc::new(lease), stop }
+    }
+
+    /// Starts every job that is registered now or later.
+    pub(super) async fn run(self) -> Infallible {
+        let (mut registered, mut started) = (self.shared.maintenance_jobs.subscribe(), 0);
+        loop {
+            let jobs = registered.borrow_and_update().clone();
+            jobs.iter().skip(started).for_each(|job| self.start(job.clone()));
+            started = jobs.len();
+            if registered.changed().await.is_err() {
+                return std::future::pending().await;
+            }
+        }
+    }
+
+    fn start(&self, job: Arc<dyn MaintenanceJob>) {
+        let (lease, runtime) = (self.lease.clone(), self.shared.runtime.clone());
+        let mut stop = self.stop.0.subscribe();
+        self.shared.runtime.spawn(Box::pin(async move {
+            let stopped = stop.wait_for(|is_stopped| *is_stopped).map(drop);
+            select(pin!(stopped), pin!(supervise(&*job, &lease, &*runtime))).await;
+        }));
+    }
+}
+
+impl Drop for Maintenance {
+    fn drop(&mut self) {
+        self.stop.0.send_replace(true);
+    }
+}
+
+async fn supervise(job: &dyn MaintenanceJob, lease: &Arc<dyn Lease>, runtime: &dyn Runtime) {
+    while AssertUnwindSafe(async { job.run(lease.clone()).await }).catch_unwind().await.is_err() {
+        tracing::error!("a maintenance job panicked; restarting it");
+        runtime.sleep(RESTART_AFTER).await;
+    }
+}
+
+/// Jobs write to other tables than the worker, so they have their own counter.
+struct EpochLease {
+    shared: WorkerServices,
+    shard: u16,
+    stamps: Mutex<ListClock>,
+}
+
+impl Lease for EpochLease {
+    fn stamp(&self) -> Wait<i64> {
+        let mut stamps = self.stamps.lock();
+        if !stamps.nearly_used_up() {
+            return Box::pin(std::future::ready(stamps.draw()));
+        }
+        let renewal = self.shared.local_shards.renew_epoch(self.shard);
+        Box::pin(renewal.then(|()| std::future::pending()))
+    }
+
+    fn confirm(&self) -> Wait<()> {
+        let checks = &self.shared.fence_checks;
+        if checks.now() == Some(FenceState::Clean) {
+            return Box::pin(std::future::ready(()));
+        }
+        Box::pin(checks.answered(checks.request()).map(drop))
+    }
+}
