@@ -246,3 +246,35 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.sms_parts (
   AND speculative_retry = 'MIN(99p,20ms)'
   AND default_time_to_live = 0
   AND comment = 'parts of long SMS messages';
+
+-- The change feed, by quarter hour. Rows are written once and read in order, and a whole partition is deleted
+-- after 35 days. The options are those of record_index.
+CREATE TABLE IF NOT EXISTS ${keyspace}.changes (
+    quarter blob,
+    position blob,
+    body blob,
+    PRIMARY KEY (quarter, position)
+) WITH CLUSTERING ORDER BY (position ASC)
+  AND compaction = {'class': 'SizeTieredCompactionStrategy', 'unchecked_tombstone_compaction': 'true'}
+  AND gc_grace_seconds = 864000
+  AND caching = {'keys': 'ALL', 'rows_per_partition': 'NONE'}
+  AND read_repair = 'BLOCKING'
+  AND speculative_retry = 'MIN(99p,20ms)'
+  AND default_time_to_live = 0
+  AND comment = 'the change feed';
+
+-- Summaries, intervals and rollups for reports. The first byte of the partition key is the kind of row. Rows
+-- are rewritten often on their own day and rarely afterwards, so their versions should be compacted soon.
+CREATE TABLE IF NOT EXISTS ${keyspace}.statistics (
+    subject blob,
+    item blob,
+    body blob,
+    PRIMARY KEY (subject, item)
+) WITH CLUSTERING ORDER BY (item ASC)
+  AND compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': '2', 'max_threshold': '32'}
+  AND gc_grace_seconds = 864000
+  AND caching = {'keys': 'ALL', 'rows_per_partition': 'NONE'}
+  AND read_repair = 'BLOCKING'
+  AND speculative_retry = 'MIN(99p,20ms)'
+  AND default_time_to_live = 0
+  AND comment = 'statistics for reports';

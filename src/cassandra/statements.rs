@@ -34,6 +34,8 @@ pub const fn columns(table: Table) -> (&'static str, &'static str, &'static str)
         Table::Workbins => ("workbins", "workbin", "due"),
         Table::ChannelAddresses => ("channel_addresses", "address", "item"),
         Table::SmsParts => ("sms_parts", "bucket", "part"),
+        Table::Changes => ("changes", "quarter", "position"),
+        Table::Statistics => ("statistics", "subject", "item"),
     }
 }
 

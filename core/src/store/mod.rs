@@ -2,6 +2,7 @@
 //! [`reading`] reads for the rules; [`contract`] shows that both layers together keep what the protocol promises.
 
 pub mod addresses;
+pub mod changes;
 pub mod codec;
 pub mod contacts;
 pub mod contract;

@@ -39,7 +39,9 @@ impl Shape {
             | Table::Contacts
             | Table::Workbins
             | Table::ChannelAddresses
-            | Table::SmsParts => false,
+            | Table::SmsParts
+            | Table::Changes
+            | Table::Statistics => false,
         };
         let shape = || Self { table: slice.table, from: slice.from.clone(), to: slice.to.clone() };
         (is_common && !slice.reverse).then(shape)

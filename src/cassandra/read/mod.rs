@@ -133,8 +133,10 @@ impl Gather {
             | Table::ActiveSessions
             | Table::Wakeups
             | Table::RecordIndex
-            | Table::Workbins => 128,
+            | Table::Workbins
+            | Table::Changes => 128,
             Table::ChannelAddresses | Table::SmsParts => 256,
+            Table::Statistics => 512,
         };
         Self {
             rows: Vec::new(),

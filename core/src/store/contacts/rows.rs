@@ -5,6 +5,7 @@ use bytes::Bytes;
 use super::keys::{self, Subject};
 use crate::codec::{Fields, Row, Store, Writer};
 use crate::contact::{Conversation, EntryId, Item, Link, Note, Profile, Year};
+use crate::store::changes;
 use crate::store::journal::keys::journal;
 use crate::store::rows::{Mutation, ReadError, Table};
 use crate::types::{ContactId, JournalId, SessionId, Time};
@@ -137,11 +138,12 @@ pub fn delete_conversation(conversation: &Conversation, contact: ContactId, stam
     delete(keys::history(contact, Year::of(conversation.started)), entry, stamp)
 }
 
-/// The history row of an item, and the item. They are written in this order.
+/// The history row of an item, its row in the list of all items, and the item. They are written in this order.
 #[must_use]
-pub fn put_item(item: &Item, stamp: u64) -> [Mutation; 2] {
+pub fn put_item(item: &Item, stamp: u64) -> [Mutation; 3] {
     [
         put_history(item.contact, (item.at, Subject::Item(item.id)), &item.unit, stamp),
+        changes::list_item(item.id, item.at),
         put(keys::item(item.id), Bytes::new(), encode(item), stamp),
     ]
 }

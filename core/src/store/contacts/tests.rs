@@ -70,7 +70,7 @@ fn rows_match_their_golden_lines() {
         records: 3,
         is_finished: true,
     };
-    let [item_history, item_row] = rows::put_item(&item, 9);
+    let [item_history, _, item_row] = rows::put_item(&item, 9);
     let writes = [
         ("profile", rows::put_profile(&profile)),
         ("listed", rows::put_listed(&profile, AT)),

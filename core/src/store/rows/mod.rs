@@ -48,11 +48,15 @@ pub enum Table {
     ChannelAddresses,
     /// `(channel, hour) / part`: parts of long SMS messages that wait for the others.
     SmsParts,
+    /// `(quarter hour) / time, subject, seq, state`: the change feed.
+    Changes,
+    /// `(kind of row, id) / depends on the kind`: summaries, intervals and rollups for reports.
+    Statistics,
 }
 
 impl Table {
     /// Every table, in the order of the schema.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 16] = [
         Self::Cluster,
         Self::Fences,
         Self::Heads,
@@ -67,6 +71,8 @@ impl Table {
         Self::Workbins,
         Self::ChannelAddresses,
         Self::SmsParts,
+        Self::Changes,
+        Self::Statistics,
     ];
 
     /// Whether rows of this table may be written again with other content, so that timestamps decide.

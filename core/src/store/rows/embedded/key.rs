@@ -28,6 +28,8 @@ pub(super) const fn tag(table: Table) -> u8 {
         Table::Workbins => 12,
         Table::ChannelAddresses => 13,
         Table::SmsParts => 14,
+        Table::Changes => 15,
+        Table::Statistics => 16,
     }
 }
 

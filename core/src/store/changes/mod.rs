@@ -1,0 +1,37 @@
+//! The change feed: rows that announce that a journal or a contact item has changed. A row carries no content,
+//! so a consumer reads the subject itself. The rules are in `docs/protocol.md`.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `row` | A change and its stored form |
+//! | `write` | Stores a change so that no consumer can miss it |
+//! | `scan` | Reads a range of the feed once; deletes expired partitions |
+//! | `reader` | Follows the feed |
+//! | `lists` | Walks all records or items, for a backfill or a rebuild |
+
+mod lists;
+mod reader;
+mod row;
+mod scan;
+mod write;
+
+pub use lists::{List, ListWalk, Listed, list_item};
+pub use reader::{FeedBatch, FeedCursor, FeedReader};
+pub use row::{Change, ChangeState, Subject};
+pub use scan::{ExpiryError, FeedScan, delete_expired};
+pub use write::announce;
+
+/// The storage level from which change rows are written.
+pub const LEVEL: u32 = 3;
+
+/// Milliseconds within which the store must confirm a row, or its writer stores another.
+pub const TIMELY: u64 = 30_000;
+
+/// Milliseconds after which no row of a given time is still expected: [`TIMELY`], plus 90 seconds for the
+/// difference between two nodes' clocks.
+pub const SETTLED_AFTER: u64 = 120_000;
+
+/// Milliseconds for which rows are kept.
+pub const RETENTION: u64 = 35 * DAY;
+
+const DAY: u64 = 86_400_000;
