@@ -39,7 +39,7 @@ pub mod wire;
 mod worker;
 
 pub use config::secrets::read_secret_files;
-pub use history::records::{is_cursor, matches as record_matches};
+pub use history::records::{index_names, is_cursor, matches as record_matches, month as record_month};
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
 pub use start::edge::start_edge;
 pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching, start_with};
