@@ -89,6 +89,11 @@ impl<'a, F> Writer<'a, F> {
         self.encode(key, |out| out.str(value));
     }
 
+    /// Writes a byte string.
+    pub fn bytes(&mut self, key: u64, value: &[u8]) {
+        self.encode(key, |out| out.bytes(value));
+    }
+
     /// Writes a list of borrowed strings, unless it is empty.
     pub fn strings<'s>(&mut self, key: u64, list: impl ExactSizeIterator<Item = &'s str>) {
         self.array(key, list, |row, text| infallible(row.encoder.str(text)));
@@ -193,6 +198,11 @@ impl<'b, F> Fields<'b, F> {
     /// Reads a value from the fields of this row.
     pub fn flatten<T: Row<F>>(&self) -> Decoded<T> {
         T::read(self)
+    }
+
+    /// Reads a byte string.
+    pub fn bytes(&self, key: u64) -> Decoded<&'b [u8]> {
+        self.decode(key, Decoder::bytes)
     }
 
     /// Reads a list of strings; an absent list is empty.

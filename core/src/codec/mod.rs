@@ -18,6 +18,8 @@
 //! `#[store(..)]` and `#[peer(..)]` apply to one format, and `#[row(..)]` to both. Numbers are 0 to 255. A
 //! missing, duplicate or overlapping number is a compile error.
 //!
+//! Another crate can derive rows if its root has `use holdfast_core::codec;`.
+//!
 //! | Type | Encoding | Implements |
 //! |---|---|---|
 //! | Struct | Its fields, in key order | [`Row`], [`Field`] (a nested row) |
@@ -144,7 +146,8 @@ pub fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 /// Implements [`Field`] as a nested row for types that implement [`Row`]: `nested!(Peer: Hours, Gms)`.
-macro_rules! nested {
+#[macro_export]
+macro_rules! nested_rows {
     ($format:ty: $($row:ty),+) => {$(
         impl $crate::codec::Field<$format> for $row {
             fn put(&self, row: &mut $crate::codec::Writer<'_, $format>, key: u64) {
@@ -159,7 +162,7 @@ macro_rules! nested {
         }
     )+};
 }
-pub(crate) use nested;
+pub use nested_rows as nested;
 
 /// Implements [`Field`] for single-field tuple structs, which are encoded as that field.
 macro_rules! newtypes {
