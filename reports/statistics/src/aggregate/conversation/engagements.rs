@@ -1,0 +1,235 @@
+//! Assignments, consults, conferences and bots.
+
+use holdfast_core::session::event::{ConcludeWhy, ConsultAccepted};
+use holdfast_core::types::{AgentId, ConsultMode, PartyId, ReservationId, Role, Seq, Time, Via};
+use holdfast_reports::Measure;
+
+use super::Tracker;
+use super::ledger::Cell;
+use super::parties::Sender;
+use crate::aggregate::{Engagement, EngagementKind};
+
+/// The most ended engagements in a summary, which bounds its row. Further ones still count in reports.
+const LISTED_MAX: usize = 1_000;
+
+/// What the event that ends an engagement refers to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Key {
+    Reservation(ReservationId),
+    Consult(Seq),
+    Party(PartyId),
+}
+
+pub(super) struct OpenEngagement<'a> {
+    key: Key,
+    /// The event that started it.
+    seq: Seq,
+    cell: Cell<'a>,
+    /// When the agent left the chat.
+    left: Option<Time>,
+    /// Whether the agent accepted the conversation and has not yet written to the customer.
+    pub owes_first_response: bool,
+    pub record: Engagement,
+}
+
+#[derive(Default)]
+pub(super) struct Engagements<'a> {
+    open: Vec<OpenEngagement<'a>>,
+    /// A bot that has just finished, with the result that counts unless its step ends with another.
+    finished_bot: Option<(OpenEngagement<'a>, &'a str)>,
+    ended: Vec<(Seq, Engagement)>,
+    /// Whether an agent has transferred the conversation, and no other has it yet.
+    pub is_in_transfer: bool,
+    /// The last human agent before the close. An assigned one takes precedence.
+    pub last_agent: Option<&'a str>,
+    was_assigned: bool,
+    pub last_bot: Option<&'a str>,
+}
+
+impl<'a> Engagements<'a> {
+    /// The open engagement of an agent or bot. A flow's bot may have the same name as an agent.
+    fn find(&mut self, name: &str, is_bot: bool) -> Option<&mut OpenEngagement<'a>> {
+        self.open.iter_mut().find(|open| open.record.name == name && open.cell.bot.is_some() == is_bot)
+    }
+
+    pub fn of(&mut self, sender: Sender<'_>) -> Option<&mut OpenEngagement<'a>> {
+        self.find(sender.name?, sender.role == Role::Bot)
+    }
+
+    pub fn has_bot(&self) -> bool {
+        self.open.iter().any(|open| open.record.kind == EngagementKind::Bot)
+    }
+
+    fn take(&mut self, is_it: impl Fn(&OpenEngagement<'a>) -> bool) -> Option<OpenEngagement<'a>> {
+        self.open.iter().position(is_it).map(|position| self.open.remove(position))
+    }
+
+    fn list(&mut self, ended: OpenEngagement<'a>) {
+        if self.ended.len() < LISTED_MAX {
+            self.ended.push((ended.seq, ended.record));
+        }
+    }
+
+    pub fn into_records(mut self) -> Vec<Engagement> {
+        self.ended.extend(self.open.into_iter().map(|open| (open.seq, open.record)));
+        self.ended.sort_by_key(|(seq, _)| *seq);
+        self.ended.into_iter().map(|(_, record)| record).collect()
+    }
+}
+
+impl<'a> Tracker<'a> {
+    /// Starts an engagement in place of the one that this agent or bot has.
+    fn start(&mut self, key: Key, kind: EngagementKind, name: &'a str) -> OpenEngagement<'a> {
+        let is_bot = kind == EngagementKind::Bot;
+        let cell = Cell { queue: self.queue, agent: (!is_bot).then_some(name), bot: is_bot.then_some(name) };
+        let mut record = Engagement {
+            kind,
+            name: name.to_owned(),
+            queue: self.queue.map(str::to_owned),
+            started: self.now,
+            ended: None,
+            chat_time: 0,
+            wrap_up_time: 0,
+            result: None,
+            messages: 0,
+            files: 0,
+            first_response_time: None,
+            responses: 0,
+            response_time: 0,
+        };
+        match self.engagements.take(|open| (open.cell.agent, open.cell.bot) == (cell.agent, cell.bot)) {
+            // An agent who starts a conversation on a channel joins and writes just before the assignment.
+            Some(joined) if matches!(joined.key, Key::Party(_)) && joined.record.started == self.now => {
+                record = Engagement { kind, ..joined.record };
+            }
+            Some(previous) => self.end(previous, None),
+            None => {}
+        }
+        if self.closed.is_none() {
+            let all = &mut self.engagements;
+            match kind {
+                EngagementKind::Assignment => (all.last_agent, all.was_assigned) = (Some(name), true),
+                EngagementKind::Unassigned if !all.was_assigned => all.last_agent = Some(name),
+                EngagementKind::Bot => all.last_bot = Some(name),
+                EngagementKind::Unassigned | EngagementKind::Consult | EngagementKind::Conference => {}
+            }
+        }
+        OpenEngagement { key, seq: self.session.seq(), cell, left: None, owes_first_response: false, record }
+    }
+
+    pub(super) fn on_assigned(&mut self, reservation: ReservationId, account: &'a AgentId, via: Via) {
+        let is_bot = self.settings.is_bot(account);
+        let kind = if is_bot { EngagementKind::Bot } else { EngagementKind::Assignment };
+        // A colleague who was already talking to the customer has responded before.
+        let has_written = self.engagements.find(&account.0, is_bot).is_some_and(|open| {
+            open.record.kind != EngagementKind::Consult && open.record.messages + open.record.files > 0
+        });
+        let mut started = self.start(Key::Reservation(reservation), kind, &account.0);
+        started.owes_first_response = !is_bot && !has_written && via != Via::Promoted;
+        if !is_bot && std::mem::take(&mut self.engagements.is_in_transfer) {
+            self.ledger.at(self.now, started.cell).add(Measure::TransfersReceived, 1);
+        }
+        self.engagements.open.push(started);
+    }
+
+    pub(super) fn on_consult_accepted(&mut self, accepted: &'a ConsultAccepted) {
+        let consult = self.session.consults().iter().find(|consult| consult.seq == accepted.consult);
+        let kind = match consult.map(|consult| consult.mode) {
+            Some(ConsultMode::Consult) => EngagementKind::Consult,
+            Some(ConsultMode::Conference) => EngagementKind::Conference,
+            None => return,
+        };
+        let started = self.start(Key::Consult(accepted.consult), kind, &accepted.agent.0);
+        self.engagements.open.push(started);
+    }
+
+    /// An agent, supervisor or bot became visible to the customer.
+    pub(super) fn on_staff_joined(&mut self, party: PartyId, name: &'a str, is_bot: bool) {
+        if let Some(open) = self.engagements.find(name, is_bot) {
+            open.left = None;
+            return;
+        }
+        let kind = if is_bot { EngagementKind::Bot } else { EngagementKind::Unassigned };
+        let started = self.start(Key::Party(party), kind, name);
+        self.engagements.open.push(started);
+    }
+
+    pub(super) fn on_staff_left(&mut self, party: PartyId, sender: Sender<'_>) {
+        if let Some(open) = self.engagements.take(|open| open.key == Key::Party(party)) {
+            self.end(open, None);
+        } else if let Some(open) = self.engagements.of(sender) {
+            open.left = Some(self.now);
+        }
+    }
+
+    pub(super) fn on_concluded(&mut self, reservation: ReservationId, why: ConcludeWhy) {
+        if let Some(open) = self.engagements.take(|open| open.key == Key::Reservation(reservation)) {
+            self.end(open, Some(why));
+        }
+    }
+
+    pub(super) fn on_consult_ended(&mut self, consult: Seq) {
+        if let Some(open) = self.engagements.take(|open| open.key == Key::Consult(consult)) {
+            self.end(open, None);
+        }
+    }
+
+    fn end(&mut self, mut open: OpenEngagement<'a>, why: Option<ConcludeWhy>) {
+        let (record, now) = (&mut open.record, self.now);
+        let chat_ends = open.left.into_iter().chain(self.closed.map(|(at, _)| at));
+        // Work that is assigned after the close is all wrap-up.
+        let chat_ended = chat_ends.min().unwrap_or(now).max(record.started);
+        record.ended = Some(now);
+        (record.chat_time, record.wrap_up_time) = (chat_ended.since(record.started), now.since(chat_ended));
+        let (vector, duration) = (self.ledger.at(now, open.cell), now.since(record.started));
+        match (record.kind, why) {
+            (EngagementKind::Assignment, Some(why)) => {
+                record.result = Some(result_of(why).to_owned());
+                vector.add(Measure::Handled, 1);
+                vector.add(Measure::ChatTime, record.chat_time);
+                vector.add(Measure::WrapUpTime, record.wrap_up_time);
+                if why == ConcludeWhy::Transferred {
+                    vector.add(Measure::Transfers, 1);
+                    self.engagements.is_in_transfer = true;
+                }
+            }
+            (EngagementKind::Consult, _) => {
+                vector.add(Measure::Consults, 1);
+                vector.add(Measure::ConsultTime, duration);
+            }
+            (EngagementKind::Conference, _) => {
+                vector.add(Measure::Conferences, 1);
+                vector.add(Measure::ConferenceTime, duration);
+            }
+            (EngagementKind::Bot, _) => {
+                let why = why.unwrap_or(ConcludeWhy::Left);
+                let result =
+                    if why == ConcludeWhy::Left && self.closed.is_some() { "closed" } else { result_of(why) };
+                self.count_bot_result(None);
+                self.engagements.finished_bot = Some((open, result));
+                return;
+            }
+            (EngagementKind::Assignment, None) | (EngagementKind::Unassigned, _) => {}
+        }
+        self.engagements.list(open);
+    }
+
+    /// Counts the result of the bot that has just finished, if there is one.
+    pub(super) fn count_bot_result(&mut self, step_result: Option<&'a str>) {
+        let Some((mut bot, default)) = self.engagements.finished_bot.take() else { return };
+        let result = step_result.unwrap_or(default);
+        self.ledger.at(self.now, bot.cell).add_labeled(Measure::BotResults, result, 1);
+        bot.record.result = Some(result.to_owned());
+        self.engagements.list(bot);
+    }
+}
+
+const fn result_of(why: ConcludeWhy) -> &'static str {
+    match why {
+        ConcludeWhy::Done => "done",
+        ConcludeWhy::Transferred => "transferred",
+        ConcludeWhy::Left => "left",
+        ConcludeWhy::TooLong => "too_long",
+        ConcludeWhy::Parked => "parked",
+    }
+}

@@ -1,0 +1,168 @@
+//! Volume and response times.
+
+use holdfast_core::session::event::{Event, EventKind, Notice};
+use holdfast_core::types::{Audience, Role, Time};
+use holdfast_reports::Measure;
+
+use super::Tracker;
+use super::ledger::Cell;
+use super::parties::Sender;
+
+/// Who is waiting for whose message.
+#[derive(Default)]
+pub(super) struct Exchange {
+    /// The customer's oldest message that nobody has answered.
+    unanswered: Option<Time>,
+    /// The oldest agent message that the customer has not answered.
+    asked: Option<Time>,
+    /// Since when an agent who is still in the chat has been waiting for the customer.
+    agent_waits_since: Option<Time>,
+    first_message: Option<Time>,
+    /// Whether an agent has written since the customer's first message.
+    has_answered_message: bool,
+    /// Whether an agent has written since the first queue entry.
+    pub has_answered_entry: bool,
+    pub wrote_to_bot: bool,
+}
+
+impl Exchange {
+    /// Somebody other than an agent has dealt with the customer's messages.
+    pub const fn mark_answered(&mut self) {
+        self.unanswered = None;
+    }
+}
+
+impl<'a> Tracker<'a> {
+    pub(super) fn count_volume(&mut self, event: &'a Event) {
+        let (messages, characters) = if let EventKind::Message { text, .. } = &event.what {
+            (1, text.chars().count() as u64)
+        } else {
+            (0, 0)
+        };
+        let files = u64::from(matches!(event.what, EventKind::Notice(Notice::File { .. })));
+        let masked = u64::from(event.masked);
+        if messages + files + masked == 0 {
+            return;
+        }
+        let sender = self.sender(&event.by);
+        let mut cell = Cell { queue: self.queue, ..Cell::default() };
+        let measures = match sender.role {
+            Role::Customer => {
+                self.facts.customer_characters += characters;
+                [Measure::CustomerMessages, Measure::CustomerFiles, Measure::CustomerMaskedValues]
+            }
+            Role::Agent | Role::Supervisor => {
+                self.facts.agent_characters += characters;
+                cell.agent = sender.name;
+                [Measure::AgentMessages, Measure::AgentFiles, Measure::AgentMaskedValues]
+            }
+            Role::Bot => {
+                cell.bot = sender.name;
+                [Measure::BotMessages, Measure::BotFiles, Measure::BotMaskedValues]
+            }
+            Role::Flow | Role::System => {
+                [Measure::SystemMessages, Measure::SystemFiles, Measure::SystemMaskedValues]
+            }
+        };
+        let vector = self.ledger.at(self.now, cell);
+        for (measure, count) in measures.into_iter().zip([messages, files, masked]) {
+            vector.add(measure, count);
+        }
+        if let Some(party) = self.parties.totals_of(&event.by) {
+            party.messages += messages;
+            party.characters += characters;
+            party.files += files;
+            party.masked_values += masked;
+        }
+        if let Some(engagement) = self.engagements.of(sender) {
+            engagement.record.messages += messages;
+            engagement.record.files += files;
+        }
+    }
+
+    /// Measures the responses between the customer and staff while the chat is open.
+    pub(super) fn on_content(&mut self, event: &'a Event) {
+        if self.closed.is_some() || !is_content(&event.what) {
+            return;
+        }
+        let sender = self.sender(&event.by);
+        let reaches_customer = match event.audience {
+            Audience::All => true,
+            Audience::Only(party) => self.parties.is_customer(party),
+            Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
+        };
+        if sender.role == Role::Customer {
+            self.on_customer_message();
+        } else if reaches_customer && sender.serves() {
+            self.on_agent_message(sender);
+        } else if reaches_customer && sender.role == Role::Bot {
+            // On a channel, the customer's first message always precedes the bot.
+            self.exchange.wrote_to_bot |= self.exchange.unanswered.take().is_some();
+        } else if event.what.meta().is_some_and(|meta| meta.external) {
+            self.exchange.mark_answered();
+        }
+    }
+
+    fn on_customer_message(&mut self) {
+        self.end_agent_wait();
+        let exchange = &mut self.exchange;
+        exchange.unanswered.get_or_insert(self.now);
+        exchange.first_message.get_or_insert(self.now);
+        exchange.wrote_to_bot |= self.engagements.has_bot();
+        self.facts.customer_reply_time += exchange.asked.take().map_or(0, |since| self.now.since(since));
+    }
+
+    pub(super) fn end_agent_wait(&mut self) {
+        if let Some(since) = self.exchange.agent_waits_since.take() {
+            self.facts.agent_wait_time += self.now.since(since);
+        }
+    }
+
+    fn on_agent_message(&mut self, sender: Sender<'a>) {
+        let (now, exchange, settings) = (self.now, &mut self.exchange, &self.settings);
+        let vector = self.ledger.at(now, Cell { queue: self.queue, agent: sender.name, bot: None });
+        let mut count = |(responses, time), since| {
+            let elapsed = settings.elapsed(since, now);
+            vector.add(responses, 1);
+            elapsed.add_to(vector, time);
+            elapsed
+        };
+        exchange.asked.get_or_insert(now);
+        exchange.agent_waits_since.get_or_insert(now);
+        self.facts.until_first_reply.get_or_insert(now.since(self.started));
+        if let Some(since) = self.waits.first_started().filter(|_| !exchange.has_answered_entry) {
+            exchange.has_answered_entry = true;
+            count((Measure::FirstResponses, Measure::FirstResponseTime), since);
+        }
+        if let Some(since) = exchange.first_message.filter(|_| !exchange.has_answered_message) {
+            exchange.has_answered_message = true;
+            count((Measure::MessageFirstResponses, Measure::MessageFirstResponseTime), since);
+        }
+        let unanswered = exchange.unanswered.take();
+        self.facts.customer_wait_time += unanswered.map_or(0, |since| now.since(since));
+        let Some(engagement) = self.engagements.of(sender) else { return };
+        let record = &mut engagement.record;
+        if std::mem::take(&mut engagement.owes_first_response) {
+            let elapsed =
+                count((Measure::AgentFirstResponses, Measure::AgentFirstResponseTime), record.started);
+            record.first_response_time = Some(elapsed.clock);
+        }
+        if let Some(since) = unanswered {
+            let elapsed = count((Measure::Responses, Measure::ResponseTime), since.max(record.started));
+            elapsed.add_to(vector, Measure::LongestResponse);
+            record.responses += 1;
+            record.response_time += elapsed.clock;
+        }
+    }
+}
+
+/// Whether the event is a message, a link or a file. A channel's file counts when it is announced.
+fn is_content(what: &EventKind) -> bool {
+    if matches!(what, EventKind::Notice(Notice::File { .. })) {
+        return what.meta().is_none_or(|meta| meta.attachment.is_none());
+    }
+    matches!(
+        what,
+        EventKind::Message { .. } | EventKind::Notice(Notice::Url(_)) | EventKind::AttachmentPending(_)
+    )
+}

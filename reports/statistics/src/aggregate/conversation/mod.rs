@@ -1,0 +1,200 @@
+//! Follows a conversation event by event. Each file adds one subject to [`Tracker`].
+//!
+//! The events of one decision have the same time. Where an event's meaning depends on the ones after it, as
+//! when a bot leaves before its step ends, the tracker waits until the time moves on.
+
+mod engagements;
+mod ledger;
+mod messages;
+mod outcome;
+mod parties;
+mod queue;
+
+use std::collections::BTreeMap;
+
+use holdfast_core::messaging_event;
+use holdfast_core::session::Session;
+use holdfast_core::session::event::{CloseWhy, Event, EventKind, SessionInit, StepState};
+use holdfast_core::types::{AgentId, Audience, SessionId, Time};
+use holdfast_reports::{IntervalRow, Measure, Quarter};
+
+use self::engagements::Engagements;
+use self::ledger::{Cell, Ledger};
+use self::messages::Exchange;
+use self::outcome::Outcomes;
+use self::parties::Parties;
+pub use self::parties::PartyTotals;
+pub use self::queue::{EntryEnd, QueueEntry};
+use self::queue::{Requeue, Waits};
+use super::settings::{Settings, Versions};
+use super::{Aggregate, ConversationSummary, SessionFacts, Summary};
+
+/// A conversation's figures in more detail than is stored.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Breakdown {
+    pub summary: ConversationSummary,
+    /// In the order in which they joined.
+    pub parties: Vec<PartyTotals>,
+    /// The entries that count for the queue metrics, in order.
+    pub entries: Vec<QueueEntry>,
+}
+
+/// Aggregates a conversation from its first event on. `None` if that is not `Created`.
+#[must_use]
+pub fn conversation(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Aggregate> {
+    let (breakdown, intervals) = track(id, events, versions)?;
+    Some(Aggregate { summary: Summary::Conversation(Box::new(breakdown.summary)), intervals })
+}
+
+/// Like [`conversation`], for one reader: events that the reader may not see can be left out.
+#[must_use]
+pub fn breakdown(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Breakdown> {
+    track(id, events, versions).map(|(breakdown, _)| breakdown)
+}
+
+type Tracked = (Breakdown, BTreeMap<Quarter, IntervalRow>);
+
+fn track(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Tracked> {
+    let first = events.first()?;
+    let EventKind::Created(init) = &first.what else { return None };
+    let mut tracker = Tracker {
+        settings: Settings::new(versions, &init.service),
+        init,
+        started: first.at,
+        now: first.at,
+        closed: None,
+        session: Session::new(id),
+        queue: None,
+        step: None,
+        ledger: Ledger::default(),
+        facts: SessionFacts::default(),
+        parties: Parties::default(),
+        waits: Waits::default(),
+        engagements: Engagements::default(),
+        exchange: Exchange::default(),
+        outcomes: Outcomes::default(),
+    };
+    let started = tracker.ledger.at(first.at, Cell::default());
+    started.add(Measure::Started, 1);
+    started.add(Measure::Reopened, u64::from(init.reopened.is_some()));
+    events.iter().for_each(|event| tracker.apply(event));
+    tracker.end_instant();
+    Some(tracker.finish())
+}
+
+struct Tracker<'a> {
+    settings: Settings<'a>,
+    init: &'a SessionInit,
+    started: Time,
+    /// The time of the current event.
+    now: Time,
+    closed: Option<(Time, CloseWhy)>,
+    /// The state after the current event.
+    session: Session,
+    /// The current or last queue.
+    queue: Option<&'a str>,
+    /// The custom flow and the step in it that were entered last.
+    step: Option<(&'a str, &'a str)>,
+    ledger: Ledger<'a>,
+    facts: SessionFacts,
+    parties: Parties<'a>,
+    waits: Waits<'a>,
+    engagements: Engagements<'a>,
+    exchange: Exchange,
+    outcomes: Outcomes<'a>,
+}
+
+impl<'a> Tracker<'a> {
+    fn apply(&mut self, event: &'a Event) {
+        if event.at > self.now {
+            self.end_instant();
+            self.now = event.at;
+        }
+        self.session.apply(event);
+        self.count_volume(event);
+        self.dispatch(event);
+        if self.session.queue().is_none() {
+            self.interrupt_entry(EntryEnd::FlowOut);
+        }
+    }
+
+    fn dispatch(&mut self, event: &'a Event) {
+        match &event.what {
+            EventKind::Joined(party) => self.on_joined(party),
+            EventKind::Left { party, reason, .. } => self.on_left(*party, *reason),
+            EventKind::Away { party, .. } => self.parties.set_away(*party, Some(self.now)),
+            EventKind::Back(party) => self.parties.set_away(*party, None),
+            EventKind::Message { .. } | EventKind::Notice(_) => self.on_content(event),
+            EventKind::Data { set, removed } => self.on_data(&event.by, set, removed),
+            EventKind::Step { step, state } => self.on_step(step, state, event.audience),
+            EventKind::Queued { queue, .. } => self.on_queued(queue),
+            EventKind::Offered { agent, .. } => self.waits.offered_to = Some(agent),
+            EventKind::OfferEnded { why, .. } => self.on_offer_ended(*why),
+            EventKind::Assigned { reservation, agent, via } => {
+                self.on_answered(agent, *via);
+                self.on_assigned(*reservation, agent, *via);
+            }
+            EventKind::Concluded { reservation, why, .. } => self.on_concluded(*reservation, *why),
+            EventKind::Transferred(_) => self.waits.requeue = Some(Requeue::Transfer),
+            EventKind::Disposition { code } => self.outcomes.disposition = Some(code.as_str()),
+            EventKind::Closed { why } => self.on_closed(&event.by, *why),
+            EventKind::Identified(link) => self.waits.is_blocked = link.blocked,
+            EventKind::ConsultAccepted(accepted) => self.on_consult_accepted(accepted),
+            EventKind::ConsultEnded(ended) => self.on_consult_ended(ended.consult),
+            EventKind::Parked(_) => self.on_parked(),
+            EventKind::Unparked(_) => self.end_parking(),
+            EventKind::ReplyDeadlineMissed(missed) => self.on_deadline_missed(missed),
+            messaging_event!() => self.on_content(event),
+            EventKind::Created(_)
+            | EventKind::Note { .. }
+            | EventKind::IdleAlert { .. }
+            | EventKind::Stopped { .. }
+            | EventKind::Settled { .. }
+            | EventKind::FileGone { .. }
+            | EventKind::ConsultRequested(_)
+            | EventKind::ConsultOffered(_)
+            | EventKind::ConsultOfferEnded(_)
+            | EventKind::TagsChanged(_)
+            | EventKind::Unknown(_) => {}
+        }
+    }
+
+    fn on_step(&mut self, step: &'a str, state: &'a StepState, audience: Audience) {
+        // Customers see only the steps that ask them something.
+        let is_question = audience == Audience::All;
+        match state {
+            StepState::Begun => self.step = None,
+            StepState::Entered(entered) => {
+                self.count_bot_result(None);
+                self.step = Some((entered.flow.as_str(), step));
+                self.parties.next_bot = entered.bot.as_deref();
+                self.outcomes.was_asked |= is_question && self.closed.is_none();
+            }
+            StepState::Done(_) if is_question => self.exchange.mark_answered(),
+            StepState::Done(result) => {
+                let Some(step) = self.step else { return };
+                self.count_bot_result(Some(self.settings.result_label(step, result)));
+                self.outcomes.needed_agent |= result == "full";
+                if result == "timeout" {
+                    self.interrupt_entry(EntryEnd::TimedOut);
+                }
+            }
+        }
+    }
+
+    /// Counts what a later event with the same time could still have changed.
+    fn end_instant(&mut self) {
+        self.end_interrupted_entry();
+        self.count_bot_result(None);
+    }
+
+    /// The cell of an account, which is an agent or a bot, in the current queue.
+    fn cell_of(&self, account: Option<&'a AgentId>) -> Cell<'a> {
+        let (queue, name) = (self.queue, account.map(|account| account.0.as_str()));
+        if account.is_some_and(|account| self.settings.is_bot(account)) {
+            Cell { queue, agent: None, bot: name }
+        } else {
+            Cell { queue, agent: name, bot: None }
+        }
+    }
+}

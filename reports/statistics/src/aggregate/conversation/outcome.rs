@@ -1,0 +1,181 @@
+//! Parking, missed deadlines, the close, and what counts at the close.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_core::center::Survey;
+use holdfast_core::session::event::{Actor, CloseWhy, DeadlineKind, ReplyDeadlineMissed};
+use holdfast_core::types::Time;
+use holdfast_reports::{Dimensions, Measure, Quarter, Vector};
+
+use super::ledger::Cell;
+use super::queue::{EntryEnd, Requeue};
+use super::{Breakdown, Tracked, Tracker};
+use crate::aggregate::{Closure, ConversationSummary, NONE, Outcome};
+
+/// The channel of a conversation that has no configured one.
+const WEB: &str = "web";
+
+#[derive(Default)]
+pub(super) struct Outcomes<'a> {
+    pub disposition: Option<&'a str>,
+    /// Whether the flow asked a question before the close.
+    pub was_asked: bool,
+    /// Whether it found a queue full, or queued work after the close.
+    pub needed_agent: bool,
+    /// The last value under the survey's key that staff did not write.
+    answer: Option<&'a str>,
+    missed_deadlines: BTreeSet<&'static str>,
+    parked_since: Option<Time>,
+    /// The last queue before the close.
+    queue: Option<&'a str>,
+}
+
+impl<'a> Tracker<'a> {
+    /// Initial userdata is never an answer, because it precedes the conversation.
+    pub(super) fn on_data(&mut self, by: &Actor, set: &'a BTreeMap<String, String>, removed: &[String]) {
+        let key = &self.settings.survey().key;
+        let value = set.get(key);
+        if (value.is_some() || removed.contains(key)) && !self.sender(by).is_human_staff() {
+            self.outcomes.answer = value.map(String::as_str);
+        }
+    }
+
+    pub(super) fn on_deadline_missed(&mut self, missed: &'a ReplyDeadlineMissed) {
+        let (measure, name) = match missed.kind {
+            DeadlineKind::FirstReply => (Measure::MissedFirstReply, "first"),
+            DeadlineKind::NextReply => (Measure::MissedNextReply, "next"),
+            DeadlineKind::Idle => (Measure::MissedIdle, "idle"),
+        };
+        let cell = self.cell_of(missed.agent.as_ref());
+        self.ledger.at(self.now, cell).add(measure, 1);
+        self.outcomes.missed_deadlines.insert(name);
+    }
+
+    pub(super) fn on_parked(&mut self) {
+        self.end_entry(EntryEnd::FlowOut, self.now, None);
+        self.waits.requeue = Some(Requeue::Parking);
+        self.engagements.is_in_transfer = false;
+        // A parked conversation can be parked again, in another workbin.
+        if self.outcomes.parked_since.is_none() {
+            self.outcomes.parked_since = Some(self.now);
+            self.facts.parked += 1;
+        }
+    }
+
+    pub(super) fn end_parking(&mut self) {
+        if let Some(since) = self.outcomes.parked_since.take() {
+            self.facts.parked_time += self.now.since(since);
+        }
+    }
+
+    pub(super) fn on_closed(&mut self, by: &Actor, why: CloseWhy) {
+        if self.closed.is_some() {
+            return;
+        }
+        self.end_entry_at_close(by, why);
+        self.end_parking();
+        self.end_service();
+        self.engagements.is_in_transfer = false;
+        self.outcomes.queue = self.queue;
+        self.closed = Some((self.now, why));
+    }
+
+    fn is_contained(&self) -> bool {
+        self.exchange.wrote_to_bot
+            && !self.outcomes.needed_agent
+            && self.waits.entries.is_empty()
+            && self.engagements.last_agent.is_none()
+    }
+
+    fn outcome(&self, why: CloseWhy) -> Outcome {
+        let (agent, bot) = (self.engagements.last_agent, self.engagements.last_bot);
+        let was_admitted = self.outcomes.was_asked || self.outcomes.queue.or(agent).or(bot).is_some();
+        match self.waits.entries.last().and_then(|entry| entry.ended) {
+            _ if why == CloseWhy::Flow && !was_admitted => Outcome::TurnedAway,
+            Some((EntryEnd::Abandoned, _)) => Outcome::Abandoned,
+            Some((EntryEnd::TimedOut, _)) => Outcome::TimedOut,
+            _ if agent.is_some() => Outcome::Handled,
+            _ if self.is_contained() => Outcome::Contained,
+            Some((EntryEnd::Answered | EntryEnd::FlowOut, _)) | None => Outcome::Other,
+        }
+    }
+
+    /// What counts at the close, as of the latest event.
+    fn closing_figures(&self, closure: Closure, disposition: Option<&str>, score: Option<usize>) -> Vector {
+        let mut vector = Vector::default();
+        vector.add(Measure::Closed, 1);
+        vector.add_labeled(Measure::CloseReasons, closure.reason(), 1);
+        vector.add(Measure::TurnedAway, u64::from(closure.outcome == Outcome::TurnedAway));
+        self.settings.elapsed(self.started, closure.at).add_to(&mut vector, Measure::ResolutionTime);
+        let has_no_response = !self.waits.entries.is_empty() && !self.exchange.has_answered_entry;
+        vector.add(Measure::NoResponse, u64::from(has_no_response));
+        if self.exchange.wrote_to_bot {
+            vector.add(Measure::BotConversations, 1);
+            vector.add(if self.is_contained() { Measure::BotContained } else { Measure::BotHandovers }, 1);
+        }
+        vector.add_labeled(Measure::Dispositions, disposition.unwrap_or(NONE), 1);
+        if let Some(position) = score {
+            add_score(&mut vector, self.settings.survey(), position);
+        }
+        vector
+    }
+
+    pub(super) fn finish(mut self) -> Tracked {
+        self.count_open_entry(None);
+        let (init, scores) = (self.init, &self.settings.survey().scores);
+        let score = self.outcomes.answer.and_then(|answer| scores.iter().position(|it| it == answer.trim()));
+        let disposition = self.outcomes.disposition.map(|code| self.settings.disposition_label(code));
+        let closed = self.closed.map(|(at, why)| Closure { at, why, outcome: self.outcome(why) });
+        let queue = if closed.is_some() { self.outcomes.queue } else { self.queue };
+        let last = Cell { queue, agent: self.engagements.last_agent, bot: self.engagements.last_bot };
+        if let Some(closure) = closed {
+            let figures = self.closing_figures(closure, disposition, score);
+            self.ledger.at(closure.at, last).merge(&figures);
+        }
+        let channel = init.channel.as_ref().map_or(WEB, |channel| channel.name.as_str());
+        let fixed = Dimensions {
+            unit: init.unit.clone(),
+            service: Some(init.service.clone()),
+            channel: Some(channel.to_owned()),
+            ..Dimensions::default()
+        };
+        let (mut rows, totals) = self.ledger.into_rows(&fixed);
+        let mut tags = self.session.head().tags;
+        tags.sort_unstable();
+        let missed: Vec<String> = self.outcomes.missed_deadlines.iter().copied().map(str::to_owned).collect();
+        if let Some(closure) = closed {
+            let missed_deadlines = if missed.is_empty() { vec![NONE.to_owned()] } else { missed.clone() };
+            let dimensions = Dimensions { tags: tags.clone(), missed_deadlines, ..last.dimensions(&fixed) };
+            rows.entry(Quarter::containing(closure.at.0)).or_default().vector(&dimensions).merge(&totals);
+        }
+        let summary = ConversationSummary {
+            unit: fixed.unit,
+            service: init.service.clone(),
+            channel: channel.to_owned(),
+            queue: last.queue.map(str::to_owned),
+            agent: last.agent.map(str::to_owned),
+            bot: last.bot.map(str::to_owned),
+            thread: init.reopened.as_ref().map(|reopened| reopened.thread),
+            started: self.started,
+            closed,
+            disposition: disposition.map(str::to_owned),
+            score: score.map(|position| scores[position].clone()),
+            tags,
+            missed_deadlines: missed,
+            totals,
+            facts: self.facts,
+            engagements: self.engagements.into_records(),
+        };
+        (Breakdown { summary, parties: self.parties.into_totals(), entries: self.waits.entries }, rows)
+    }
+}
+
+/// Adds the answer that has this position among the survey's scores.
+fn add_score(vector: &mut Vector, survey: &Survey, position: usize) {
+    let numbers: Option<Vec<u32>> = survey.scores.iter().map(|score| score.parse().ok()).collect();
+    let is_satisfied = survey.scores[..=position].contains(&survey.satisfied_from);
+    vector.add(Measure::SurveyAnswers, 1);
+    vector.add(Measure::SurveySatisfied, u64::from(is_satisfied));
+    vector.add(Measure::SurveyPoints, numbers.map_or(position as u64 + 1, |all| u64::from(all[position])));
+    vector.add_labeled(Measure::SurveyScores, &survey.scores[position], 1);
+}

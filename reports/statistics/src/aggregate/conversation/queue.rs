@@ -1,0 +1,181 @@
+//! Queue entries and offers.
+
+use holdfast_core::session::event::{Actor, CloseWhy, OfferEnd};
+use holdfast_core::types::{AgentId, Role, Time, Via};
+use holdfast_reports::Measure;
+
+use super::Tracker;
+use super::ledger::Cell;
+
+/// One wait in one queue.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QueueEntry {
+    pub queue: String,
+    pub started: Time,
+    /// How it ended, and the wait in milliseconds. `None` while the customer waits.
+    pub ended: Option<(EntryEnd, u64)>,
+}
+
+/// How a queue entry ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EntryEnd {
+    Answered,
+    Abandoned,
+    TimedOut,
+    FlowOut,
+}
+
+/// Why a conversation needs an agent again.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Requeue {
+    Transfer,
+    AgentLoss,
+    Parking,
+}
+
+struct OpenEntry<'a> {
+    queue: &'a str,
+    started: Time,
+    requeue: Option<Requeue>,
+    /// How it ends, unless the flow returns to the same queue at once.
+    interrupted: Option<EntryEnd>,
+}
+
+#[derive(Default)]
+pub(super) struct Waits<'a> {
+    open: Option<OpenEntry<'a>>,
+    /// The entries that have been counted.
+    pub entries: Vec<QueueEntry>,
+    /// The cause of the next entry.
+    pub requeue: Option<Requeue>,
+    pub offered_to: Option<&'a AgentId>,
+    /// Whether the contact is blocked, which also makes the flow close the chat.
+    pub is_blocked: bool,
+}
+
+impl Waits<'_> {
+    /// The start of the first entry that no bot answered.
+    pub fn first_started(&self) -> Option<Time> {
+        self.entries.first().map(|entry| entry.started).or(self.open.as_ref().map(|entry| entry.started))
+    }
+}
+
+impl<'a> Tracker<'a> {
+    pub(super) fn on_queued(&mut self, queue: &'a str) {
+        self.queue = Some(queue);
+        if self.closed.is_some() {
+            self.outcomes.needed_agent = true;
+            return;
+        }
+        let requeue = self.waits.requeue.take();
+        if let Some(entry) = self.waits.open.as_mut().filter(|entry| entry.queue == queue) {
+            entry.interrupted = None;
+            return;
+        }
+        self.interrupt_entry(EntryEnd::FlowOut);
+        self.end_interrupted_entry();
+        // A bot's transfer, or the reply to an outbound message, leads to the customer's first wait.
+        let is_repeat = !self.waits.entries.is_empty() || self.facts.until_first_agent.is_some();
+        let requeue = requeue.filter(|_| is_repeat);
+        self.waits.open = Some(OpenEntry { queue, started: self.now, requeue, interrupted: None });
+    }
+
+    pub(super) fn interrupt_entry(&mut self, end: EntryEnd) {
+        if let Some(entry) = &mut self.waits.open {
+            entry.interrupted.get_or_insert(end);
+        }
+    }
+
+    pub(super) fn end_interrupted_entry(&mut self) {
+        if let Some(end) = self.waits.open.as_ref().and_then(|entry| entry.interrupted) {
+            self.end_entry(end, self.now, None);
+        }
+    }
+
+    pub(super) fn on_offer_ended(&mut self, why: OfferEnd) {
+        let agent = self.waits.offered_to.take();
+        match why {
+            OfferEnd::Declined => self.count_offer(agent, Measure::OffersDeclined),
+            OfferEnd::TimedOut => self.count_offer(agent, Measure::OffersMissed),
+            OfferEnd::Withdrawn | OfferEnd::AgentGone => {}
+        }
+    }
+
+    fn count_offer(&mut self, account: Option<&'a AgentId>, measure: Measure) {
+        let cell = self.cell_of(account);
+        if cell.agent.is_some() {
+            self.ledger.at(self.now, cell).add(measure, 1);
+        }
+    }
+
+    pub(super) fn on_answered(&mut self, account: &'a AgentId, via: Via) {
+        self.waits.offered_to = None;
+        if via == Via::Offer {
+            self.count_offer(Some(account), Measure::OffersAccepted);
+        }
+        self.end_interrupted_entry();
+        if self.settings.is_bot(account) {
+            // The entry is dropped, and its cause passes to the next one.
+            self.waits.requeue = self.waits.open.take().and_then(|entry| entry.requeue);
+        } else {
+            self.waits.requeue = None;
+            self.end_entry(EntryEnd::Answered, self.now, Some(account.0.as_str()));
+        }
+    }
+
+    pub(super) fn end_entry_at_close(&mut self, by: &Actor, why: CloseWhy) {
+        self.end_interrupted_entry();
+        let gave_up_at = match why {
+            CloseWhy::Asked => (self.sender(by).role == Role::Customer).then_some(self.now),
+            CloseWhy::AfterLeave | CloseWhy::Empty => self.parties.customer_left_at,
+            CloseWhy::LongestWait | CloseWhy::Idle | CloseWhy::Flow => None,
+        };
+        let has_timed_out = why == CloseWhy::LongestWait || why == CloseWhy::Flow && !self.waits.is_blocked;
+        // A supervisor who steps in leaves the conversation in its queue, but the customer is being served.
+        match gave_up_at.filter(|_| !self.parties.is_served()) {
+            Some(until) => self.end_entry(EntryEnd::Abandoned, until, None),
+            None if has_timed_out => self.end_entry(EntryEnd::TimedOut, self.now, None),
+            None => self.end_entry(EntryEnd::FlowOut, self.now, None),
+        }
+    }
+
+    /// Counts the open entry as offered. This waits for its end, because a bot may yet answer it.
+    pub(super) fn count_open_entry(&mut self, ended: Option<(EntryEnd, u64)>) {
+        let Some(OpenEntry { queue, started, requeue, .. }) = self.waits.open.take() else { return };
+        let vector = self.ledger.at(started, Cell { queue: Some(queue), ..Cell::default() });
+        vector.add(Measure::Offered, 1);
+        match requeue {
+            Some(Requeue::Transfer) => vector.add(Measure::RequeuedAfterTransfer, 1),
+            Some(Requeue::AgentLoss) => vector.add(Measure::RequeuedAfterAgentLoss, 1),
+            Some(Requeue::Parking) => vector.add(Measure::RequeuedAfterParking, 1),
+            None => {}
+        }
+        self.waits.entries.push(QueueEntry { queue: queue.to_owned(), started, ended });
+    }
+
+    /// Ends the open entry, if any. The customer waited `until` then, which is earlier if they vanished.
+    pub(super) fn end_entry(&mut self, end: EntryEnd, until: Time, agent: Option<&'a str>) {
+        let Some(&OpenEntry { queue, started, .. }) = self.waits.open.as_ref() else { return };
+        let (wait, thresholds) = (self.settings.elapsed(started, until), self.settings.queue(queue));
+        self.count_open_entry(Some((end, wait.clock)));
+        let vector = self.ledger.at(self.now, Cell { queue: Some(queue), agent, bot: None });
+        wait.add_to(vector, Measure::WaitTime);
+        wait.add_to(vector, Measure::LongestWait);
+        match end {
+            EntryEnd::Answered => {
+                vector.add(Measure::Answered, 1);
+                wait.add_to(vector, Measure::AnsweredWait);
+                wait.count_within(thresholds.service_level, vector, Measure::AnsweredInTime);
+                vector.add_timed(Measure::wait_class(wait.clock), 1, 0);
+                vector.add_timed(Measure::wait_class(wait.business), 0, 1);
+            }
+            EntryEnd::Abandoned => {
+                vector.add(Measure::Abandoned, 1);
+                wait.add_to(vector, Measure::AbandonedWait);
+                wait.count_within(thresholds.short_abandon, vector, Measure::ShortAbandoned);
+            }
+            EntryEnd::TimedOut => vector.add(Measure::TimedOut, 1),
+            EntryEnd::FlowOut => vector.add(Measure::FlowOut, 1),
+        }
+    }
+}

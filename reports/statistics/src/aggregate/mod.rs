@@ -1,0 +1,37 @@
+//! Maps a journal's events to its summary and its interval rows. Pure: the result depends only on the events
+//! and the configuration versions, so it can be computed again at any time.
+//!
+//! `docs/reports/counting.md` states the rules. A change to any of them raises [`DEFINITION_VERSION`].
+
+mod agent_day;
+#[deny(clippy::wildcard_enum_match_arm)]
+mod conversation;
+mod settings;
+mod summary;
+
+use std::collections::BTreeMap;
+
+use holdfast_reports::{IntervalRow, Quarter};
+
+pub use agent_day::{AgentContext, agent_day};
+pub use conversation::{Breakdown, EntryEnd, PartyTotals, QueueEntry, breakdown, conversation};
+pub use settings::Versions;
+pub use summary::{
+    AgentDaySummary, Closure, ConversationSummary, Engagement, EngagementKind, Outcome, SessionFacts, Summary,
+};
+
+/// The version of the counting rules, which is stored with each summary.
+pub const DEFINITION_VERSION: u32 = 1;
+
+/// The label of a missing value.
+const NONE: &str = "none";
+/// The label of a value that the configuration does not list. Such text is unbounded and may be personal.
+const OTHER: &str = "other";
+
+/// Everything that statistics derive from one journal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Aggregate {
+    pub summary: Summary,
+    /// No row is empty.
+    pub intervals: BTreeMap<Quarter, IntervalRow>,
+}

@@ -1,0 +1,94 @@
+//! Looks up the hours, thresholds and labels of a conversation.
+
+use std::sync::LazyLock;
+
+use holdfast_core::center::{Center, Hours, Queue, Service, Survey};
+use holdfast_core::types::{AgentId, Time};
+
+use super::OTHER;
+
+/// Bot results that are listed by name even if the step has no branch for them.
+const COMMON_RESULTS: [&str; 6] = ["agent", "done", "failed", "solved", "timeout", "transferred"];
+
+/// The configuration versions of a conversation.
+#[derive(Clone, Copy, Debug)]
+pub struct Versions<'a> {
+    /// The version that its `Created` event names, so that later edits do not change history.
+    pub created: &'a Center,
+    /// The active version, which supplies what `created` lacks.
+    pub current: &'a Center,
+}
+
+impl<'a> Versions<'a> {
+    fn find<T>(self, look_up: impl Fn(&'a Center) -> Option<T>) -> Option<T> {
+        look_up(self.created).or_else(|| look_up(self.current))
+    }
+}
+
+/// A duration in milliseconds.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Elapsed {
+    pub clock: u64,
+    /// The part within the service's opening hours.
+    pub business: u64,
+}
+
+/// The settings of one service.
+pub(super) struct Settings<'a> {
+    versions: Versions<'a>,
+    service: &'a str,
+    hours: Option<&'a Hours>,
+}
+
+impl<'a> Settings<'a> {
+    pub fn new(versions: Versions<'a>, service: &'a str) -> Self {
+        // A service without hours is always open, even if a later version gives it some.
+        let hours = versions.find(|center| {
+            let hours = center.services.get(service)?.hours.as_ref();
+            Some(hours.and_then(|name| center.hours.get(name)))
+        });
+        Self { versions, service, hours: hours.flatten() }
+    }
+
+    fn of_service<T>(&self, look_up: impl Fn(&'a Service) -> Option<T>) -> Option<T> {
+        self.versions.find(|center| look_up(center.services.get(self.service)?))
+    }
+
+    pub fn elapsed(&self, from: Time, to: Time) -> Elapsed {
+        let clock = to.since(from);
+        let hours = self.hours.filter(|_| clock > 0);
+        Elapsed { clock, business: hours.map_or(clock, |hours| hours.open_time(from, to)) }
+    }
+
+    /// A queue that neither version has gets the default thresholds.
+    pub fn queue(&self, name: &str) -> &'a Queue {
+        static DEFAULT: LazyLock<Queue> = LazyLock::new(Queue::default);
+        self.versions.find(|center| center.queues.get(name)).unwrap_or(&*DEFAULT)
+    }
+
+    pub fn survey(&self) -> &'a Survey {
+        static DEFAULT: LazyLock<Survey> = LazyLock::new(Survey::default);
+        self.of_service(|service| service.survey.as_ref()).unwrap_or(&*DEFAULT)
+    }
+
+    /// Whether the account has the role `bot`.
+    pub fn is_bot(&self, account: &AgentId) -> bool {
+        self.versions.find(|center| center.agents.get(account)).is_some_and(|agent| agent.is_bot)
+    }
+
+    pub fn disposition_label(&self, code: &'a str) -> &'a str {
+        let codes = self.of_service(|service| Some(&service.dispositions).filter(|codes| !codes.is_empty()));
+        if codes.is_some_and(|codes| codes.iter().any(|known| known == code)) { code } else { OTHER }
+    }
+
+    /// A bot chooses its result freely, so only common results and the step's branches keep their names.
+    pub fn result_label(&self, (flow, step): (&str, &str), result: &'a str) -> &'a str {
+        let step = self.versions.find(|center| {
+            let flow = center.flows.get(flow)?;
+            flow.steps.get(flow.find(step)?)
+        });
+        let is_known =
+            COMMON_RESULTS.contains(&result) || step.is_some_and(|step| step.on.contains_key(result));
+        if is_known { result } else { OTHER }
+    }
+}
