@@ -72,8 +72,7 @@ mod values;
 pub use fields::{DecodeError, Decoded, Fields, Writer};
 pub use holdfast_derive::{Redacted, Row};
 pub use keys::Keys;
-pub(crate) use redact::not_redacted;
-pub use redact::{Redact, Redacting};
+pub use redact::{Redact, Redacting, not_redacted};
 
 /// The format of stored data, which every later release must read.
 #[derive(Debug)]

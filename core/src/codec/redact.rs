@@ -20,7 +20,8 @@ impl<T: Redact> Debug for Redacting<'_, T> {
 }
 
 /// Implements [`Redact`] for types whose `Debug` output contains no user text.
-macro_rules! not_redacted {
+#[macro_export]
+macro_rules! redact_as_debug {
     ($($safe:ty),+) => {$(
         impl $crate::codec::Redact for $safe {
             fn redact(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -29,7 +30,7 @@ macro_rules! not_redacted {
         }
     )+};
 }
-pub(crate) use not_redacted;
+pub use redact_as_debug as not_redacted;
 
 not_redacted!(bool, u32, u64, i32);
 
