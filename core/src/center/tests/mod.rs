@@ -10,6 +10,7 @@ mod level1_compat;
 mod messaging;
 mod mistakes;
 mod opening;
+mod reports;
 mod round_trip;
 mod secrets;
 mod snapshots;
