@@ -197,6 +197,30 @@ groups:
           summary: A channel, webhook or push service needs attention.
           description: 'The {{ $labels.kind }} {{ $labels.name }} of {{ $labels.job }}: {{ $labels.reason }}.'
           runbook_url: docs/runbook/alerts.md#holdfastdeliveryfailing
+      - alert: HoldfastStatisticsBehind
+        expr: max by (namespace, job) (holdfast_statistics_behind_seconds) > 900
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Reports are out of date.
+          description: 'The reports of {{ $labels.job }} are {{ $value | humanizeDuration }} behind.'
+          runbook_url: docs/runbook/alerts.md#holdfaststatisticsbehind
+      - alert: HoldfastSearchBehind
+        expr: holdfast_search_behind_seconds > 900
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A search index is out of date.
+          description: 'The index of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind.'
+          runbook_url: docs/runbook/alerts.md#holdfastsearchbehind
+      - alert: HoldfastExportLate
+        expr: max by (namespace, job) (holdfast_export_age_seconds) > 26 * 3600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The nightly export is overdue.
+          description: 'The export of {{ $labels.job }} was last complete {{ $value | humanizeDuration }} ago.'
+          runbook_url: docs/runbook/alerts.md#holdfastexportlate
       - alert: HoldfastFilesRunOut
         expr: process_open_fds / process_max_fds > 0.8 and on (namespace, job, instance) holdfast_build_info
         for: 10m

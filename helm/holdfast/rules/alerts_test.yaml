@@ -307,6 +307,24 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="HoldfastDeliveryFailing", severity="warning", job="bad"}', value: 1}
+  - name: statistics, search and the export are stuck, or only briefly late
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_statistics_behind_seconds{instance="1",job="bad"}', values: 0+60x60}
+      - {series: 'holdfast_statistics_behind_seconds{instance="2",job="bad"}', values: 0+0x60}
+      - {series: 'holdfast_statistics_behind_seconds{instance="1",job="good"}', values: 10+0x25 3600 1800 10+0x30}
+      - {series: 'holdfast_search_behind_seconds{instance="1",job="bad"}', values: 0+60x60}
+      - {series: 'holdfast_search_behind_seconds{instance="1",job="good"}', values: 5+0x60}
+      - {series: 'holdfast_export_age_seconds{instance="1",job="bad"}', values: 93000+60x60}
+      - {series: 'holdfast_export_age_seconds{instance="1",job="good"}', values: 86000+60x60}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HoldfastStatisticsBehind", severity="warning", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastSearchBehind", severity="warning", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastExportLate", severity="warning", job="bad"}', value: 1}
   - name: a node that missed a version of the center
     interval: 1m
     input_series:

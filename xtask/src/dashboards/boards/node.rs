@@ -86,5 +86,30 @@ pub const BOARD: Board = Board {
                 .quiet("nodes on Cassandra do not report free space"),
             ],
         },
+        Row {
+            title: "Reports and search",
+            panels: &[
+                lines(
+                    ("Statistics lag", "s"),
+                    "How far reports are behind. One node runs the maintenance task; the others show 0.",
+                    &[("holdfast_statistics_behind_seconds", "{{instance}}")],
+                ),
+                lines(
+                    ("Search lag", "s"),
+                    "How far each node's search index is behind.",
+                    &[("holdfast_search_behind_seconds", "{{instance}}")],
+                ),
+                lines(
+                    ("Export age", "s"),
+                    "Time since the nightly export was last up to date; 0 without an export.",
+                    &[("holdfast_export_age_seconds", "{{instance}}")],
+                ),
+                lines(
+                    ("Repaired statistics", "none"),
+                    "Rows that the nightly check rewrote in the last day. Repairs can point to a wrong clock.",
+                    &[("increase(holdfast_statistics_repairs_total[1d])", "{{instance}}")],
+                ),
+            ],
+        },
     ],
 };
