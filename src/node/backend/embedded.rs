@@ -19,6 +19,7 @@ use crate::store::rows::embedded::{self, Embedded, Options};
 /// Opens the store and starts all shards.
 pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> anyhow::Result<Running> {
     let mut options = Options::new(&settings.store.directory);
+    options.cache_bytes = usize::try_from(settings.store.cache.0)?;
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
     let rows = FaultyStore::around(store.clone(), runtime.clone());

@@ -66,6 +66,12 @@ pub const KEYS: [Key; 71] = [
         "This node's own directory: the embedded store or the Raft log, and `addresses.json`.",
     ),
     key(
+        "store.cache",
+        "\"16MiB\"",
+        "a size of at least \"1MiB\"",
+        "Memory for pages of the embedded store's file, in addition to the operating system's cache.",
+    ),
+    key(
         "store.reserve",
         "\"256MiB\"",
         "a size of at least \"16MiB\"",

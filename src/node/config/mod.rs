@@ -134,6 +134,8 @@ pub struct Store {
     pub kind: StoreKind,
     /// Directory of the embedded store, and of `addresses.json`.
     pub directory: PathBuf,
+    /// Memory for pages of the embedded store.
+    pub cache: ByteSize,
     /// Free space below which new messages are refused before anything is written.
     pub reserve: ByteSize,
     /// Apache Cassandra.
@@ -303,6 +305,7 @@ impl Default for Store {
         Self {
             kind: StoreKind::Embedded,
             directory: "holdfast-data".into(),
+            cache: ByteSize(crate::limits::STORE_CACHE_BYTES as u64),
             reserve: ByteSize(256 << 20),
             cassandra: Cassandra::default(),
         }

@@ -105,6 +105,7 @@ fn check_names(settings: &Settings, problems: &mut Vec<Problem>) {
 fn check_ranges(settings: &Settings, problems: &mut Vec<Problem>) {
     let checks = [
         ("node.threads", settings.node.threads <= 1024, settings.node.threads.to_string()),
+        ("store.cache", settings.store.cache.0 >= 1 << 20, settings.store.cache.to_string()),
         ("store.reserve", settings.store.reserve.0 >= 16 << 20, settings.store.reserve.to_string()),
         ("traces.ratio", (0.0..=1.0).contains(&settings.traces.ratio), settings.traces.ratio.to_string()),
         (
