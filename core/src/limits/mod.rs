@@ -132,8 +132,8 @@ pub const STORE_READS_PER_VIEW: usize = 64;
 pub const STORE_READ_THREADS: usize = 2;
 /// Rows in one page of a read, whatever was asked for.
 pub const STORE_PAGE_ROWS: usize = 10_000;
-/// Bytes of the file that are kept in memory: 256 MiB.
-pub const STORE_CACHE_BYTES: usize = 256 << 20;
+/// Default bytes of the file that the process keeps in memory. The operating system caches the rest.
+pub const STORE_CACHE_BYTES: usize = 16 << 20;
 // Agents.
 
 /// Milliseconds after which a device that has no stream and sends nothing is signed out.
@@ -375,7 +375,7 @@ pub const STOP_MAX: u64 = 60_000;
 /// Milliseconds until something overdue is tried again.
 pub const OVERDUE_AGAIN: u64 = 10;
 /// Wake-ups read at once.
-pub const WAKEUPS_PAGE: usize = 256;
+pub const WAKEUPS_PAGE: usize = 64;
 // Session.
 
 /// Bytes of a message's text, of a note, of a custom notice's name and data together, and of a typing preview.

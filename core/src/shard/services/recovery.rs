@@ -12,11 +12,15 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use crate::limits;
 use crate::runtime::Runtime;
 
+/// Journals that wake-ups may hold in a node's memory at once. After downtime, every retry is overdue.
+pub const WOKEN_AT_ONCE: usize = 256;
+
 /// The turns of a node, shared by all its shards.
 pub struct RecoveryQueue {
     gate: Arc<Semaphore>,
     marks: Arc<Semaphore>,
     repeats: Arc<Semaphore>,
+    woken: Arc<Semaphore>,
     width: Mutex<RecoveryWidth>,
     /// Held for every journal that is to be opened.
     expected: Arc<()>,
@@ -49,9 +53,10 @@ impl RecoveryQueue {
         let gate = Arc::new(Semaphore::new(width.now));
         let marks = Arc::new(Semaphore::new(limits::MARKS_AT_ONCE));
         let repeats = Arc::new(Semaphore::new(limits::READ_AGAIN_AT_ONCE));
+        let woken = Arc::new(Semaphore::new(WOKEN_AT_ONCE));
         tell(width.now);
         let (width, expected, few_until) = (Mutex::new(width), Arc::default(), AtomicU64::new(0));
-        Arc::new(Self { gate, marks, repeats, width, expected, few_until, runtime })
+        Arc::new(Self { gate, marks, repeats, woken, width, expected, few_until, runtime })
     }
 
     /// Somebody asks the node for something, and is not to stand behind many who do not.
@@ -75,6 +80,11 @@ impl RecoveryQueue {
     /// little more than one.
     pub async fn next_mark(&self) -> Option<OwnedSemaphorePermit> {
         self.marks.clone().acquire_owned().await.ok()
+    }
+
+    /// Waits until a journal whose wake-up has fired may be loaded.
+    pub async fn next_woken(&self) -> Option<OwnedSemaphorePermit> {
+        self.woken.clone().acquire_owned().await.ok()
     }
 
     /// Waits until a journal may be read once more that could not be read. A store that answers nobody in time for all that it is

@@ -119,6 +119,9 @@ enum Completion {
     PermitGranted(Key, Option<RecoveryPermit>),
     Relisted(open::Relisting, Result<(), WriteError>),
     WakeupPage(Result<dormant::WakeupPage, ReadError>),
+    /// The next journal whose wake-up has fired may be loaded.
+    WakePermit(Option<tokio::sync::OwnedSemaphorePermit>),
+    WakePermitExpired(Key),
     Dormancy(Key, dormant::DormancyStep),
     Archived(JournalId),
     /// The download of an attachment ended.
@@ -195,6 +198,7 @@ pub struct Worker {
     wakeups_deleted: usize,
     /// Wake-ups that fired and are not deleted yet, by journal.
     wakeups: BTreeMap<Key, Vec<Time>>,
+    woken: dormant::Woken,
     /// Whether anything was acknowledged in this epoch.
     has_acknowledged: bool,
     deposed: bool,
@@ -246,6 +250,7 @@ impl Worker {
             wake_marked: false,
             wakeups_deleted: 0,
             wakeups: BTreeMap::new(),
+            woken: Default::default(),
             has_acknowledged: false,
             deposed: false,
             stopping: None,
@@ -375,7 +380,10 @@ impl Worker {
 
     fn on_completion(&mut self, journals: &mut Journals, done: Completion) {
         match done {
-            Completion::Opened(key, listed, result) => self.on_opened(journals, key, listed, result),
+            Completion::Opened(key, listed, result) => {
+                self.on_opened(journals, key.clone(), listed, result);
+                self.review_wake_permit(journals, &key);
+            }
             Completion::EarlierDay(id, result) => self.on_earlier_day(id, result),
             Completion::Written(key, ticket, result) => self.on_written(journals, key, ticket, result),
             Completion::RetryWrite(key, ticket) => self.retry_write(journals, &key, ticket),
@@ -394,6 +402,8 @@ impl Worker {
             }
             Completion::Relisted(relisting, result) => self.on_relisted(relisting, result),
             Completion::WakeupPage(result) => self.on_wakeups(journals, result),
+            Completion::WakePermit(permit) => self.on_wake_permit(journals, permit),
+            Completion::WakePermitExpired(key) => self.woken.release(&key),
             Completion::Dormancy(key, step) => self.on_dormancy_step(journals, key, step),
             Completion::Downloaded(key, attachment) => Self::on_downloaded(journals, &key, attachment),
             Completion::Archived(id) => self.on_archived(journals, &id),

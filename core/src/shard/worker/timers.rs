@@ -12,7 +12,7 @@ use crate::types::Time;
 impl Worker {
     pub(super) fn set_sleep(&mut self) {
         let first = self.timers.first().map(|(at, _)| *at);
-        let wakeup = self.next_wakeup.map(|at| at.moved(-self.clock_offset));
+        let wakeup = self.next_wakeup_read().map(|at| at.moved(-self.clock_offset));
         let Some(at) = first.into_iter().chain(wakeup).min() else {
             self.sleep = None;
             return;
@@ -53,7 +53,7 @@ impl Worker {
             let Some((_, key)) = self.timers.pop_first() else { break };
             journals.get_open(&key).into_iter().for_each(|journal| self.wake(journal));
         }
-        if self.next_wakeup.is_some_and(|at| at <= self.wall_clock()) {
+        if self.next_wakeup_read().is_some_and(|at| at <= self.wall_clock()) {
             self.next_wakeup = None;
             self.read_wakeups();
         }

@@ -1,11 +1,16 @@
 //! Event webhooks: order, batched progress, dormancy, archiving, failure and replay.
 
+use std::sync::Arc;
+
+use parking_lot::Mutex;
+
 use super::super::life::{Node, accepted, auditor, customer, live, session, staff};
 use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
 use crate::session::event::{DeliveryOutcome, DeliveryReason};
 use crate::session::input::Act;
 use crate::shard::api::RecordQuery;
 use crate::shard::api::messaging::delivery::Outcome;
+use crate::shard::services::recovery::WOKEN_AT_ONCE;
 use crate::types::{Audience, Seq, SessionId};
 
 fn down() -> Outcome {
@@ -76,6 +81,44 @@ fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_r
         world.until("the record", 500, async || is_archived(&node, id).await).await;
         assert_eq!(world.receiver.texts()[before..], ["only", ""]);
         assert_eq!(undelivered(&node).await, []);
+    });
+}
+
+#[test]
+fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_rest() {
+    let world = World::new();
+    let ids: Vec<_> = (0..WOKEN_AT_ONCE as u64 + 40).map(session).collect();
+    let after = Some(std::time::Duration::from_secs(600));
+    world.receiver.respond(move |_| Outcome::Retry { cause: DeliveryReason::Unavailable.into(), after });
+    live(async {
+        let (node, _) = world.start(WEBHOOK).await;
+        for id in &ids {
+            short_chat(&node, *id).await;
+        }
+        for id in &ids {
+            world.until("dormancy", 100, async || !is_listed(&node, *id).await).await;
+        }
+    });
+    world.disk.kill();
+    world.clock.advance(3_600_000);
+    world.receiver.hold(true);
+    let before = world.receiver.calls().len();
+    live(async {
+        let (times, runtime) = (Arc::new(Mutex::new(Vec::new())), world.clock.runtime());
+        let (noted, began) = (times.clone(), runtime.now());
+        world.receiver.respond(move |call| {
+            noted.lock().push(runtime.now().since(began));
+            accept(call)
+        });
+        let (node, _) = world.start("").await;
+        world.calls(before + WOKEN_AT_ONCE, 0).await;
+        world.calls(before + ids.len(), 100).await;
+        let first_beyond = times.lock()[WOKEN_AT_ONCE];
+        assert!(first_beyond >= 4_900, "loaded after {first_beyond} ms, before any permit had expired");
+        world.receiver.hold(false);
+        for id in &ids {
+            world.until("the record", 100, async || is_archived(&node, *id).await).await;
+        }
     });
 }
 

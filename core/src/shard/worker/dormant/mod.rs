@@ -1,8 +1,10 @@
 //! Dormancy (rule 20): a journal without followers or near deadlines is unloaded, and a stored wake-up
 //! replaces its active-list row. It is never unloaded while the outcome of a write is unknown.
 
+mod admission;
 mod wakeups;
 
+pub(super) use admission::Woken;
 pub(super) use wakeups::WakeupPage;
 
 use super::journal::{Journals, Machine, OpenJournal, Stage, Trigger};
@@ -128,6 +130,7 @@ impl Worker {
 
     /// Removes the journal from memory. Inputs that arrived in the meantime load it again.
     pub(super) fn unload(&mut self, journals: &mut Journals, key: &Key) {
+        self.woken.release(key);
         let Some(mut journal) = journals.remove(key) else { return };
         if let Some(at) = journal.wake {
             self.timers.remove(&(at, key.clone()));

@@ -3,10 +3,8 @@
 
 use crate::limits;
 use crate::shard::services::recovery::RecoveryQueue;
-use crate::shard::worker::journal::{JournalState, Journals};
-use crate::shard::worker::publish::Replaced;
+use crate::shard::worker::journal::Journals;
 use crate::shard::worker::{Completion, Key, Worker};
-use crate::store::journal::window::Part;
 use crate::store::journal::{keys, lists};
 use crate::store::reading::{self, Due};
 use crate::store::rows::{Mutation, ReadError, Rows, Table};
@@ -39,17 +37,8 @@ impl Worker {
         next.into_iter().for_each(|at| self.schedule_wakeup(at));
         self.wakeups_from = Some(from);
         for (at, id) in due {
-            let key = Key::of(&id);
-            self.wakeups.entry(key.clone()).or_default().push(at);
-            match journals.get(&key) {
-                None => self.load(journals, key, Some(id), None),
-                Some(JournalState::Open(journal)) if journal.window.listed() == Part::Stored => {
-                    // The active-list row replaces the wake-up after a fence check.
-                    self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id, place)));
-                }
-                Some(JournalState::Queued(_)) => self.load(journals, key, None, None),
-                Some(JournalState::Loading(_) | JournalState::Open(_)) => {}
-            }
+            self.wakeups.entry(Key::of(&id)).or_default().push(at);
+            self.on_woken(journals, id);
         }
     }
 
@@ -103,6 +92,11 @@ impl Worker {
         }
         self.wake_mark = Some(low);
         Some(lists::mark_wakeups(self.shard, low, self.stamps.draw()))
+    }
+
+    /// When to read the next page of wake-ups: never while journals of the last one wait to be loaded.
+    pub(crate) fn next_wakeup_read(&self) -> Option<Time> {
+        self.next_wakeup.filter(|_| !self.woken.has_backlog())
     }
 
     /// A new wake-up was stored.

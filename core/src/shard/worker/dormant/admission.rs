@@ -1,0 +1,98 @@
+//! Loads the journals whose wake-ups have fired, a bounded number per node at a time. A journal that woke for
+//! a delivery keeps its permit until it is dormant again, so overdue retries cannot fill the memory.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::time::Duration;
+
+use tokio::sync::OwnedSemaphorePermit;
+
+use crate::shard::worker::journal::{JournalState, Journals};
+use crate::shard::worker::publish::Replaced;
+use crate::shard::worker::{Completion, Key, Worker};
+use crate::store::journal::window::Part;
+use crate::types::JournalId;
+
+/// The longest that a journal keeps a permit, so that one that stays open does not delay other wake-ups.
+const PERMIT_FOR: Duration = Duration::from_secs(5);
+
+/// A shard's journals between their wake-up and their return to dormancy.
+#[derive(Default)]
+pub(crate) struct Woken {
+    /// In the order of their wake-ups. No further page of wake-ups is read until it is empty.
+    waiting: VecDeque<JournalId>,
+    is_requesting: bool,
+    permits: BTreeMap<Key, Option<OwnedSemaphorePermit>>,
+}
+
+impl Woken {
+    pub(crate) fn has_backlog(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    pub(crate) fn release(&mut self, key: &Key) {
+        self.permits.remove(key);
+    }
+}
+
+impl Worker {
+    /// Handles a fired wake-up. Only a journal that is not in memory has to wait for a permit.
+    pub(super) fn on_woken(&mut self, journals: &mut Journals, id: JournalId) {
+        let key = Key::of(&id);
+        match journals.get(&key) {
+            None => {
+                self.woken.waiting.push_back(id);
+                self.request_wake_permit();
+            }
+            Some(JournalState::Open(journal)) if journal.window.listed() == Part::Stored => {
+                // The active-list row replaces the wake-up after a fence check.
+                self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id, place)));
+            }
+            Some(JournalState::Queued(_)) => self.load(journals, key, None, None),
+            Some(JournalState::Loading(_) | JournalState::Open(_)) => {}
+        }
+    }
+
+    fn request_wake_permit(&mut self) {
+        if self.woken.has_backlog() && !self.woken.is_requesting {
+            self.woken.is_requesting = true;
+            let recovery = self.shared.recovery.clone();
+            self.wait(async move { Completion::WakePermit(recovery.next_woken().await) });
+        }
+    }
+
+    pub(crate) fn on_wake_permit(&mut self, journals: &mut Journals, permit: Option<OwnedSemaphorePermit>) {
+        self.woken.is_requesting = false;
+        if self.stopping.is_some() {
+            // The stored wake-ups fire again at the next owner.
+            return;
+        }
+        let Some(id) = self.woken.waiting.pop_front() else { return };
+        let key = Key::of(&id);
+        if journals.get(&key).is_some() {
+            self.on_woken(journals, id);
+        } else if self.wakeups.contains_key(&key) {
+            self.woken.permits.insert(key.clone(), permit);
+            self.load(journals, key.clone(), Some(id), None);
+            let expiry = self.shared.runtime.sleep(PERMIT_FOR);
+            self.wait(async move {
+                expiry.await;
+                Completion::WakePermitExpired(key)
+            });
+        }
+        self.request_wake_permit();
+    }
+
+    /// After a read, releases the permit of a journal that will not become dormant again at once.
+    pub(crate) fn review_wake_permit(&mut self, journals: &mut Journals, key: &Key) {
+        let keeps = match journals.get(key) {
+            Some(JournalState::Open(journal)) => {
+                journal.session().is_some_and(|session| session.pending_deliveries().next().is_some())
+            }
+            Some(JournalState::Loading(_)) => true,
+            Some(JournalState::Queued(_)) | None => false,
+        };
+        if !keeps {
+            self.woken.release(key);
+        }
+    }
+}
