@@ -3,7 +3,9 @@
 mod dimension;
 pub mod encoding;
 mod interval;
-pub mod measure;
+pub mod local;
+mod measure;
+pub mod metric;
 mod quarter;
 pub mod table;
 mod vector;

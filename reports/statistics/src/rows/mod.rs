@@ -12,6 +12,8 @@ pub(crate) mod intervals;
 pub(crate) mod keys;
 pub(crate) mod rollups;
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 use holdfast_core::limits;
 use holdfast_core::store::rows::{ReadError, Row, Rows, Slice, Table};
@@ -63,4 +65,12 @@ impl Range {
 /// The smallest clustering key after this one.
 pub(crate) fn after(key: &[u8]) -> Bytes {
     [key, &[0]].concat().into()
+}
+
+/// The value of a key, which is allocated only if it is new.
+pub(crate) fn entry<'a, T: Default>(map: &'a mut BTreeMap<String, T>, key: &str) -> &'a mut T {
+    if !map.contains_key(key) {
+        map.insert(key.to_owned(), T::default());
+    }
+    map.get_mut(key).expect("the key was just inserted")
 }

@@ -13,6 +13,7 @@ use holdfast_core::types::JournalId;
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes};
 use holdfast_reports::{Day, Dimension, IntervalRow, Quarter, Vector};
 
+use super::entry;
 use super::intervals::read_intervals;
 use super::keys::{self, Resolution, RollupKey};
 
@@ -50,13 +51,6 @@ fn encode<'a>(vectors: impl Iterator<Item = (u8, &'a [u8])>) -> Bytes {
 pub struct QuarterSums {
     /// By unit, dimension and value. The nesting allows lookups without allocating a key.
     units: BTreeMap<String, BTreeMap<Dimension, BTreeMap<String, Vector>>>,
-}
-
-fn entry<'a, T: Default>(map: &'a mut BTreeMap<String, T>, key: &str) -> &'a mut T {
-    if !map.contains_key(key) {
-        map.insert(key.to_owned(), T::default());
-    }
-    map.get_mut(key).expect("the key was just inserted")
 }
 
 impl QuarterSums {

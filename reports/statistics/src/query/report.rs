@@ -1,0 +1,168 @@
+//! Sums a selection by dimension value and local interval.
+
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+
+use holdfast_core::store::rows::Rows;
+use holdfast_reports::local::{Interval, Intervals, Period, Step};
+use holdfast_reports::{Day, Dimension, IntervalRow, Vector};
+
+use super::reading::{Pages, Rollup, RollupReader};
+use super::{INTERVAL_ROWS_MAX, QueryError, REPORT_ROWS_MAX, Selection};
+use crate::rows::{Resolution, intervals};
+
+/// The sums for one dimension value in one interval.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReportRow {
+    /// `None` if the report is not grouped.
+    pub id: Option<String>,
+    pub interval: Interval,
+    pub vector: Vector,
+}
+
+/// The sums from which a report's metrics are computed.
+#[derive(Clone, Debug)]
+pub struct Report {
+    pub period: Period,
+    pub step: Option<Step>,
+    pub of: Option<Dimension>,
+    /// Sorted by id and time. A grouped report omits empty rows; any other has a row for every interval.
+    pub rows: Vec<ReportRow>,
+    /// Everything in the rows, counted once.
+    pub total: Vector,
+}
+
+/// Computes a report.
+pub async fn report(
+    rows: &dyn Rows,
+    selection: &Selection,
+    period: &Period,
+    step: Option<Step>,
+) -> Result<Report, QueryError> {
+    let intervals = Intervals::new(period, step);
+    let mut sums = Sums { selection, intervals: &intervals, groups: BTreeMap::new(), rows: 0, total: None };
+    if selection.of.is_some_and(Dimension::is_multivalued) {
+        sums.total = Some(Vector::default());
+    }
+    if selection.of.is_none() {
+        (0..intervals.all().len()).try_for_each(|position| sums.row("", position).map(drop))?;
+    }
+    let mut reader = RollupReader::new(rows, selection);
+    if reader.source.is_exact {
+        let resolution = |day| match intervals.position_of_day(day) {
+            Some(_) => Resolution::Daily,
+            None => Resolution::QuarterHour,
+        };
+        let days: Vec<_> = period.days().map(|day| (day, resolution(day))).collect();
+        let dimension = reader.source.dimension;
+        reader.visit(&days, &mut |rollup| sums.add_rollup(dimension, rollup)).await?;
+    } else {
+        sums.scan(rows, &mut reader, period).await?;
+    }
+    let (rows, total) = sums.finish().await;
+    Ok(Report { period: period.clone(), step, of: selection.of, rows, total })
+}
+
+struct Sums<'a> {
+    selection: &'a Selection,
+    intervals: &'a Intervals,
+    /// By id and position of the interval.
+    groups: BTreeMap<String, BTreeMap<usize, Vector>>,
+    rows: usize,
+    /// Kept only if rows overlap. Otherwise it is cheaper to sum the rows at the end.
+    total: Option<Vector>,
+}
+
+impl Sums<'_> {
+    fn row(&mut self, id: &str, position: usize) -> Result<&mut Vector, QueryError> {
+        match crate::rows::entry(&mut self.groups, id).entry(position) {
+            Entry::Occupied(row) => Ok(row.into_mut()),
+            Entry::Vacant(_) if self.rows == REPORT_ROWS_MAX => Err(QueryError::TooManyRows),
+            Entry::Vacant(row) => {
+                self.rows += 1;
+                Ok(row.insert(Vector::default()))
+            }
+        }
+    }
+
+    fn add_rollup(&mut self, dimension: Dimension, rollup: Rollup<'_>) -> Result<(), QueryError> {
+        if !self.selection.admits(dimension, rollup.value) {
+            return Ok(());
+        }
+        let id = match self.selection.of {
+            None => "",
+            Some(Dimension::Unit) => rollup.unit,
+            Some(_) => rollup.value,
+        };
+        // The rollup with the empty value is the total over all values, and no row.
+        let is_row = !rollup.value.is_empty();
+        let is_in_total = !is_row || !self.selection.ids.is_empty();
+        for (index, encoded) in rollup.vectors {
+            let position = match rollup.resolution {
+                Resolution::QuarterHour => self.intervals.position(rollup.day.quarter(index)),
+                Resolution::Daily => self.intervals.position_of_day(rollup.day),
+            };
+            let Some(position) = position else { continue };
+            if is_row {
+                self.row(id, position)?.merge_encoded(encoded)?;
+            }
+            if let Some(total) = self.total.as_mut().filter(|_| is_in_total) {
+                total.merge_encoded(encoded)?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn scan(
+        &mut self,
+        rows: &dyn Rows,
+        reader: &mut RollupReader<'_>,
+        period: &Period,
+    ) -> Result<(), QueryError> {
+        let days: Vec<Day> = period.days().collect();
+        let mut ranges = Vec::new();
+        for quarter in reader.quarters_where(&days, &|_| true).await? {
+            ranges.extend(
+                self.intervals.position(quarter).map(|position| (position, intervals::range(quarter))),
+            );
+        }
+        let (mut pages, mut scanned) = (Pages::new(rows, ranges), 0);
+        while let Some((position, page)) = pages.next().await? {
+            scanned += page.len();
+            if scanned > INTERVAL_ROWS_MAX {
+                return Err(QueryError::TooManyIntervalRows);
+            }
+            for row in page {
+                self.add_interval_row(position, &IntervalRow::decode(&row.value)?)?;
+                tokio::task::consume_budget().await;
+            }
+        }
+        Ok(())
+    }
+
+    fn add_interval_row(&mut self, position: usize, row: &IntervalRow) -> Result<(), QueryError> {
+        for (dimensions, vector) in row.cells() {
+            let ids = self.selection.groups(dimensions);
+            if let Some(total) = self.total.as_mut().filter(|_| !ids.is_empty()) {
+                total.merge(vector);
+            }
+            for id in ids {
+                self.row(id, position)?.merge(vector);
+            }
+        }
+        Ok(())
+    }
+
+    async fn finish(self) -> (Vec<ReportRow>, Vector) {
+        let (mut rows, mut sum) = (Vec::with_capacity(self.rows), Vector::default());
+        for (id, vectors) in self.groups {
+            for (position, vector) in vectors {
+                sum.merge(&vector);
+                let id = self.selection.of.is_some().then(|| id.clone());
+                rows.push(ReportRow { id, interval: self.intervals.all()[position], vector });
+                tokio::task::consume_budget().await;
+            }
+        }
+        (rows, self.total.unwrap_or(sum))
+    }
+}
