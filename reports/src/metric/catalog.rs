@@ -34,6 +34,16 @@ const fn breakdown(name: Text, title: Text, unit: Unit, parts: Parts, definition
     Breakdown { description: Description { name, title, unit, definition }, parts }
 }
 
+#[rustfmt::skip]
+pub(super) const SERVICE_LEVEL: Metric =
+    quotient("service_level", "Service level", Ratio, sum(&[AnsweredInTime]), SERVICE_LEVEL_BASE,
+        "Waits answered in time as a share of answered, abandoned and timed-out waits, without short abandons.");
+
+#[rustfmt::skip]
+pub(super) const ASA: Metric =
+    quotient("asa", "Average speed of answer", Milliseconds, sum(&[AnsweredWait]), sum(&[Answered]),
+        "Average length of answered waits.");
+
 /// The metrics, in the order of a report's columns.
 #[rustfmt::skip]
 pub static METRICS: &[Metric] = &[
@@ -71,10 +81,8 @@ pub static METRICS: &[Metric] = &[
         "Answered waits as a share of all waits that ended."),
     quotient("abandon_rate", "Abandon rate", Ratio, LONG_ABANDONS, SERVICE_LEVEL_BASE,
         "Abandoned waits as a share of answered, abandoned and timed-out waits. Short abandons are ignored."),
-    quotient("service_level", "Service level", Ratio, sum(&[AnsweredInTime]), SERVICE_LEVEL_BASE,
-        "Waits answered in time as a share of answered, abandoned and timed-out waits, without short abandons."),
-    quotient("asa", "Average speed of answer", Milliseconds, sum(&[AnsweredWait]), sum(&[Answered]),
-        "Average length of answered waits."),
+    SERVICE_LEVEL,
+    ASA,
     quotient("time_to_abandon", "Time to abandon", Milliseconds, sum(&[AbandonedWait]), sum(&[Abandoned]),
         "Average length of abandoned waits, including short abandons."),
     quotient("average_wait", "Average wait", Milliseconds, sum(&[WaitTime]), ENDED,

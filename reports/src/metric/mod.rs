@@ -163,6 +163,30 @@ impl Metric {
     }
 }
 
+/// The queue metrics that the board shows, in clock time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QueueFigures {
+    pub offered: u64,
+    pub answered: u64,
+    pub abandoned: u64,
+    pub service_level: Figure,
+    pub asa: Figure,
+}
+
+impl QueueFigures {
+    #[must_use]
+    pub fn of(vector: &Vector) -> Self {
+        let options = Options::default();
+        Self {
+            offered: options.get(vector, Measure::Offered),
+            answered: options.get(vector, Measure::Answered),
+            abandoned: options.get(vector, Measure::Abandoned),
+            service_level: catalog::SERVICE_LEVEL.evaluate(vector, options),
+            asa: catalog::ASA.evaluate(vector, options),
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug)]
 enum Parts {
     /// The labels of one measure.

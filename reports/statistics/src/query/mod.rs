@@ -14,7 +14,7 @@ use holdfast_core::store::rows::ReadError;
 use holdfast_reports::encoding::DecodeError;
 
 pub use drill_down::{Contribution, ContributionPage, Cursor, DrillDown};
-pub use report::{Report, ReportRow, report};
+pub use report::{Report, ReportRow, report, totals_by_unit};
 pub use selection::Selection;
 
 /// Rows in one report.

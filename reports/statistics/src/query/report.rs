@@ -1,7 +1,7 @@
 //! Sums a selection by dimension value and local interval.
 
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_core::store::rows::Rows;
 use holdfast_reports::local::{Interval, Intervals, Period, Step};
@@ -9,7 +9,7 @@ use holdfast_reports::{Day, Dimension, IntervalRow, Vector};
 
 use super::reading::{Pages, Rollup, RollupReader};
 use super::{INTERVAL_ROWS_MAX, QueryError, REPORT_ROWS_MAX, Selection};
-use crate::rows::{Resolution, intervals};
+use crate::rows::{Resolution, entry, intervals};
 
 /// The sums for one dimension value in one interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,18 +49,55 @@ pub async fn report(
     }
     let mut reader = RollupReader::new(rows, selection);
     if reader.source.is_exact {
-        let resolution = |day| match intervals.position_of_day(day) {
-            Some(_) => Resolution::Daily,
-            None => Resolution::QuarterHour,
-        };
-        let days: Vec<_> = period.days().map(|day| (day, resolution(day))).collect();
-        let dimension = reader.source.dimension;
+        let (days, dimension) = (resolutions(period, &intervals), reader.source.dimension);
         reader.visit(&days, &mut |rollup| sums.add_rollup(dimension, rollup)).await?;
     } else {
         sums.scan(rows, &mut reader, period).await?;
     }
     let (rows, total) = sums.finish().await;
     Ok(Report { period: period.clone(), step, of: selection.of, rows, total })
+}
+
+/// The sums of a period for each value of a dimension, and within it for each of these units.
+pub async fn totals_by_unit(
+    rows: &dyn Rows,
+    dimension: Dimension,
+    units: BTreeSet<String>,
+    period: &Period,
+) -> Result<BTreeMap<String, BTreeMap<String, Vector>>, QueryError> {
+    let selection = Selection { units, of: Some(dimension), ..Selection::default() };
+    let intervals = Intervals::new(period, None);
+    let mut totals = BTreeMap::<String, BTreeMap<String, Vector>>::new();
+    let mut add = |rollup: Rollup<'_>| {
+        let total = entry(entry(&mut totals, rollup.value), rollup.unit);
+        for (_, encoded) in positioned(&rollup, &intervals) {
+            total.merge_encoded(encoded)?;
+        }
+        Ok(())
+    };
+    RollupReader::new(rows, &selection).visit(&resolutions(period, &intervals), &mut add).await?;
+    Ok(totals)
+}
+
+/// The UTC days of a period. The daily rollup is enough for a day that lies within one interval.
+fn resolutions(period: &Period, intervals: &Intervals) -> Vec<(Day, Resolution)> {
+    let resolution =
+        |day| intervals.position_of_day(day).map_or(Resolution::QuarterHour, |_| Resolution::Daily);
+    period.days().map(|day| (day, resolution(day))).collect()
+}
+
+/// A rollup's encoded vectors within the period, each with the position of its interval.
+fn positioned<'a>(
+    rollup: &'a Rollup<'_>,
+    intervals: &'a Intervals,
+) -> impl Iterator<Item = (usize, &'a [u8])> {
+    rollup.vectors.iter().filter_map(|&(index, encoded)| {
+        let position = match rollup.resolution {
+            Resolution::QuarterHour => intervals.position(rollup.day.quarter(index)),
+            Resolution::Daily => intervals.position_of_day(rollup.day),
+        };
+        Some((position?, encoded))
+    })
 }
 
 struct Sums<'a> {
@@ -75,7 +112,7 @@ struct Sums<'a> {
 
 impl Sums<'_> {
     fn row(&mut self, id: &str, position: usize) -> Result<&mut Vector, QueryError> {
-        match crate::rows::entry(&mut self.groups, id).entry(position) {
+        match entry(&mut self.groups, id).entry(position) {
             Entry::Occupied(row) => Ok(row.into_mut()),
             Entry::Vacant(_) if self.rows == REPORT_ROWS_MAX => Err(QueryError::TooManyRows),
             Entry::Vacant(row) => {
@@ -97,12 +134,7 @@ impl Sums<'_> {
         // The rollup with the empty value is the total over all values, and no row.
         let is_row = !rollup.value.is_empty();
         let is_in_total = !is_row || !self.selection.ids.is_empty();
-        for (index, encoded) in rollup.vectors {
-            let position = match rollup.resolution {
-                Resolution::QuarterHour => self.intervals.position(rollup.day.quarter(index)),
-                Resolution::Daily => self.intervals.position_of_day(rollup.day),
-            };
-            let Some(position) = position else { continue };
+        for (position, encoded) in positioned(&rollup, self.intervals) {
             if is_row {
                 self.row(id, position)?.merge_encoded(encoded)?;
             }
