@@ -1,8 +1,11 @@
 //! Derives statistics from journals, stores them and answers reports.
 
 pub mod aggregate;
+pub mod maintenance;
+pub mod progress;
 pub mod query;
 pub mod rows;
+pub mod stored;
 
 // `#[derive(Row)]` refers to `crate::codec`.
 use holdfast_core::codec;

@@ -32,6 +32,7 @@ use crate::shard::api::{ApplyError, RequestError, StaffRouter, Wait};
 use crate::shard::membership::Isolated;
 use crate::store::rows::{Pending, Rows};
 use anyhow::Context as _;
+use holdfast_statistics::maintenance::MaintenanceTask;
 
 /// Builds a node on the store of its settings.
 struct Inside {
@@ -94,6 +95,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     if let Some(files) = &files {
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
+    router.maintain(Arc::new(MaintenanceTask::new(router.journals())));
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     let channels = edge::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);

@@ -1,0 +1,292 @@
+//! Compares rollups with interval rows, and interval rows and summaries with journals. It only reads, so any
+//! node runs it while the maintenance task writes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::{StreamExt, TryStreamExt, stream};
+use holdfast_core::center::Center;
+use holdfast_core::shard::api::background::{JournalSource, SourceError};
+use holdfast_core::store::changes::ChangeState;
+use holdfast_core::store::rows::ReadError;
+use holdfast_core::types::{JournalId, Seq, Time};
+use holdfast_reports::{Day, IntervalRow, Quarter};
+
+use super::derive::{CONCURRENT_JOURNALS, Deriver, Events, Target};
+use super::names;
+use super::walk::{Days, Position, Purpose, Walk, WalkProgress, Work};
+use crate::aggregate::{AgentContext, DEFINITION_VERSION};
+use crate::progress::{Progress, day_revisions};
+use crate::rows::{Resolution, RollupKey, read_interval};
+use crate::stored::{StoredSummary, hash, read_summary};
+
+/// A page ends after the step that exceeds this many nanoseconds or differences.
+const PAGE_NANOS: u64 = 1_000_000_000;
+const PAGE_DIFFERENCES: usize = 1_000;
+
+/// Milliseconds before `as_of` in which an event may be uncounted: owners announce some only every few minutes.
+const ANNOUNCED_WITHIN: u64 = 900_000;
+
+/// The pauses before a step is repeated because the task wrote during it.
+const REPEAT_AFTER: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(3)];
+
+/// Something that is stored wrongly, or cannot be verified.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Difference {
+    /// With the reason. A rebuild does not help.
+    Unreadable(JournalId, String),
+    /// Events after this one are overdue.
+    Uncounted(JournalId, Seq),
+    /// With the version of the definitions that was used.
+    Outdated(JournalId, u32),
+    Summary(JournalId),
+    Interval(JournalId, Quarter),
+    Rollup(Day, Resolution, RollupKey),
+}
+
+impl fmt::Display for Difference {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let name = names::journal;
+        match self {
+            Self::Unreadable(id, why) => write!(f, "{} cannot be read: {why}", name(id)),
+            Self::Uncounted(id, Seq(0)) => write!(f, "{} is not counted", name(id)),
+            Self::Uncounted(id, seq) => write!(f, "{} is counted only up to event {seq}", name(id)),
+            Self::Outdated(id, version) => {
+                write!(f, "{} is counted by definition version {version}, not {DEFINITION_VERSION}", name(id))
+            }
+            Self::Summary(id) => write!(f, "the summary of {} differs from its events", name(id)),
+            Self::Interval(id, quarter) => {
+                write!(
+                    f,
+                    "the interval row {} of {} differs from its events",
+                    names::quarter(*quarter),
+                    name(id)
+                )
+            }
+            Self::Rollup(day, resolution, key) => {
+                let kind = match resolution {
+                    Resolution::QuarterHour => "quarter-hour",
+                    Resolution::Daily => "daily",
+                };
+                write!(
+                    f,
+                    "the {kind} rollup of {key} on {} differs from its interval rows",
+                    names::date(*day)
+                )
+            }
+        }
+    }
+}
+
+/// Why a check cannot continue now.
+#[derive(Debug, thiserror::Error)]
+pub enum CheckError {
+    #[error("the backfill is still running; check again when it has ended")]
+    Backfilling,
+    #[error("a rebuild is running; check again when it has ended")]
+    Rebuilding,
+    #[error(transparent)]
+    Source(#[from] SourceError),
+}
+
+impl From<ReadError> for CheckError {
+    fn from(error: ReadError) -> Self {
+        Self::Source(error.into())
+    }
+}
+
+/// The position of a check.
+#[derive(Clone, Debug)]
+pub struct Check(Walk);
+
+/// The result of about a second of checking.
+#[derive(Debug)]
+pub struct CheckPage {
+    /// A later page may repeat one.
+    pub differences: BTreeSet<Difference>,
+    pub progress: WalkProgress,
+    /// `None` after the last page.
+    pub next: Option<Check>,
+}
+
+impl Check {
+    /// The start of a check.
+    #[must_use]
+    pub fn new(days: Days) -> Self {
+        Self(Walk::new(Purpose::Check, days))
+    }
+
+    /// Reverses [`Self::to_bytes`]; `None` unless the bytes are a position in a check of these days.
+    #[must_use]
+    pub fn resume(days: Days, bytes: &[u8]) -> Option<Self> {
+        let walk = Walk::decode(bytes).ok()?;
+        ((walk.purpose, walk.days, walk.summed) == (Purpose::Check, days, days)).then_some(Self(walk))
+    }
+
+    /// The form in which a client keeps it.
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        self.0.encode()
+    }
+
+    /// Checks the next part.
+    pub async fn page(self, source: Arc<dyn JournalSource>) -> Result<CheckPage, CheckError> {
+        let (runtime, mut walk) = (source.runtime(), self.0);
+        let checker = Checker { deriver: Deriver::new(source.clone()), source, days: walk.days };
+        let deadline = runtime.monotonic().saturating_add(PAGE_NANOS);
+        let mut differences = BTreeSet::new();
+        loop {
+            let (found, next) = checker.confirmed_step(&walk).await?;
+            differences.extend(found);
+            walk = next;
+            let is_finished = walk.position == Position::Finished;
+            if is_finished || differences.len() >= PAGE_DIFFERENCES || runtime.monotonic() >= deadline {
+                let progress = walk.progress();
+                return Ok(CheckPage { differences, progress, next: (!is_finished).then_some(Self(walk)) });
+            }
+        }
+    }
+}
+
+struct Checker {
+    source: Arc<dyn JournalSource>,
+    deriver: Deriver,
+    days: Days,
+}
+
+impl Checker {
+    /// Rows disagree while a pass is writing them, so a step that overlaps one is repeated. Only the
+    /// differences that every attempt finds count.
+    async fn confirmed_step(&self, walk: &Walk) -> Result<(BTreeSet<Difference>, Walk), CheckError> {
+        let rows = &*self.source.rows();
+        let (mut pauses, mut earlier) = (REPEAT_AFTER.into_iter(), None::<BTreeSet<Difference>>);
+        loop {
+            let progress = Progress::read(rows).await?.ok_or(CheckError::Backfilling)?;
+            match progress.purpose() {
+                Some(Purpose::Backfill) => return Err(CheckError::Backfilling),
+                Some(Purpose::Rebuild(_)) => return Err(CheckError::Rebuilding),
+                Some(Purpose::Recheck | Purpose::Nightly | Purpose::Check) | None => {}
+            }
+            let (mut found, next) = self.step(walk, progress.as_of).await?;
+            found.retain(|difference| earlier.as_ref().is_none_or(|earlier| earlier.contains(difference)));
+            if found.is_empty() {
+                return Ok((found, next));
+            }
+            let revisions = day_revisions(rows, self.days.first, self.days.last).await?;
+            let overlapped = revisions.values().any(|revision| revision.abs() > progress.stamp);
+            let Some(pause) = pauses.next().filter(|_| overlapped) else { return Ok((found, next)) };
+            earlier = Some(found);
+            self.source.runtime().sleep(pause).await;
+        }
+    }
+
+    async fn step(&self, walk: &Walk, as_of: Time) -> Result<(BTreeSet<Difference>, Walk), SourceError> {
+        let (work, next) = walk.step(&*self.source).await?;
+        let differences = match work {
+            Work::Journals(targets) => {
+                let overdue = Time(as_of.0.saturating_sub(ANNOUNCED_WITHIN)).min(self.days.end());
+                let checks = stream::iter(targets).map(|target| self.journal(target, overdue));
+                let found: Vec<_> = checks.buffer_unordered(CONCURRENT_JOURNALS).try_concat().await?;
+                found.into_iter().collect()
+            }
+            Work::Rollups(day, changes, undecodable) => {
+                let rollups =
+                    changes.into_iter().map(|change| Difference::Rollup(day, change.resolution, change.key));
+                rollups
+                    .chain(undecodable.into_iter().map(|(quarter, id)| Difference::Interval(id, quarter)))
+                    .collect()
+            }
+        };
+        Ok((differences, next))
+    }
+
+    /// Events before `overdue` must have been counted.
+    async fn journal(&self, target: Target, overdue: Time) -> Result<Vec<Difference>, SourceError> {
+        let result = match read_summary(&*self.source.rows(), &target.id).await {
+            Ok(Some(summary)) if summary.state == ChangeState::Erased => return Ok(Vec::new()),
+            Ok(Some(summary)) => self.counted(&target, &summary, overdue).await,
+            Ok(None) => self.uncounted(&target, overdue).await,
+            Err(SourceError::Unreadable(_)) => return Ok(vec![Difference::Summary(target.id)]),
+            Err(error @ SourceError::Unavailable(_)) => return Err(error),
+        };
+        match result {
+            Err(SourceError::Unreadable(why)) => Ok(vec![Difference::Unreadable(target.id, why)]),
+            other => other,
+        }
+    }
+
+    /// A journal without a summary must be new, or one that does not count, such as a bot's working day.
+    async fn uncounted(&self, target: &Target, overdue: Time) -> Result<Vec<Difference>, SourceError> {
+        if let Some((mut events, _)) = self.deriver.events(&target.id).await? {
+            let center = self.deriver.center_for(&events).await?;
+            let context = AgentContext { center: &center, unit: None, until: Time(0) };
+            if self.deriver.aggregate(&events, context).await?.is_some() {
+                let began = events.truncate(Seq(0)).filter(|at| *at < overdue);
+                return Ok(began
+                    .map(|_| Difference::Uncounted(target.id.clone(), Seq(0)))
+                    .into_iter()
+                    .collect());
+            }
+        }
+        Ok(target
+            .seen_quarters()
+            .iter()
+            .map(|quarter| Difference::Interval(target.id.clone(), *quarter))
+            .collect())
+    }
+
+    /// Aggregates the events that the summary covers again, with the inputs that it names.
+    async fn counted(
+        &self,
+        target: &Target,
+        stored: &StoredSummary,
+        overdue: Time,
+    ) -> Result<Vec<Difference>, SourceError> {
+        let id = &target.id;
+        // A journal that is gone was erased, and its rows stay.
+        let Some((mut events, _)) = self.deriver.events(id).await? else { return Ok(Vec::new()) };
+        if stored.definition != DEFINITION_VERSION {
+            return Ok(vec![Difference::Outdated(id.clone(), stored.definition)]);
+        }
+        let mut differences = Vec::new();
+        if events.truncate(stored.seq).is_some_and(|at| at < overdue) {
+            differences.push(Difference::Uncounted(id.clone(), stored.seq));
+        }
+        let center = self.center_of(stored, &events).await?;
+        let context =
+            AgentContext { center: &center, unit: Some(stored.summary.unit()), until: stored.until };
+        let (summary, intervals) = self.deriver.aggregate(&events, context).await?.map_or_else(
+            || (None, BTreeMap::new()),
+            |aggregate| (Some(aggregate.summary), aggregate.intervals),
+        );
+        let expected: BTreeMap<_, _> =
+            intervals.into_iter().map(|(quarter, row)| (quarter, row.encode())).collect();
+        let hashes: BTreeMap<_, _> = expected.iter().map(|(quarter, row)| (*quarter, hash(row))).collect();
+        if summary.as_ref() != Some(&stored.summary) || hashes != stored.hashes || events.last() != stored.seq
+        {
+            differences.push(Difference::Summary(id.clone()));
+        }
+        let mut quarters: BTreeSet<Quarter> = hashes.into_keys().collect();
+        quarters.extend(stored.hashes.keys().chain(target.seen_quarters()));
+        quarters.retain(|quarter| self.days.contains(quarter.day()));
+        let (rows, empty) = (self.source.rows(), IntervalRow::default().encode());
+        for quarter in quarters {
+            let row = read_interval(&*rows, quarter, id).await?;
+            if row.as_deref().unwrap_or(&empty) != expected.get(&quarter).unwrap_or(&empty).as_slice() {
+                differences.push(Difference::Interval(id.clone(), quarter));
+            }
+        }
+        Ok(differences)
+    }
+
+    /// The configuration with which a summary was made. Only the active one has the users of single sign-on.
+    async fn center_of(&self, stored: &StoredSummary, events: &Events) -> Result<Arc<Center>, SourceError> {
+        let center = self.source.center_version(stored.config).await?.filter(|center| match events {
+            Events::AgentDay(agent, _) => center.agents.contains_key(agent),
+            Events::Conversation(..) => true,
+        });
+        Ok(center.unwrap_or_else(|| self.source.center()))
+    }
+}

@@ -1,0 +1,270 @@
+//! Reads a journal, aggregates it, and decides which of its rows must be written. It only reads.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+
+use bytes::Bytes;
+use holdfast_core::agent::event::AgentEvent;
+use holdfast_core::center::Center;
+use holdfast_core::session::event::{Event, EventKind};
+use holdfast_core::shard::api::background::{JournalSource, SourceError};
+use holdfast_core::store::changes::{Change, ChangeState, Subject};
+use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_reports::{Day, IntervalRow, Quarter};
+use tokio::sync::Mutex;
+
+use crate::aggregate::{self, AgentContext, Aggregate, DEFINITION_VERSION, Versions};
+use crate::stored::{StoredSummary, hash, read_summary};
+
+/// Journals that are read at once.
+pub(super) const CONCURRENT_JOURNALS: usize = 32;
+
+/// Milliseconds for which a journal that is shorter than announced is read again. An evicted owner may have
+/// responded; but after a backup was restored, the events never come.
+const SHORT_JOURNAL_PATIENCE: u64 = 600_000;
+
+/// A journal to process.
+#[derive(Clone, Debug)]
+pub(crate) struct Target {
+    pub id: JournalId,
+    pub reason: Reason,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Reason {
+    /// It is processed unless its summary covers this change.
+    Changed(Change),
+    /// It is processed unless its summary is final.
+    Listed,
+    /// All its rows are written again. It also has rows in these quarter hours, whatever its summary says.
+    Forced(Vec<Quarter>),
+}
+
+impl Target {
+    /// `None` for a contact item.
+    pub fn changed(change: Change) -> Option<Self> {
+        match &change.subject {
+            Subject::Journal(id) => Some(Self { id: id.clone(), reason: Reason::Changed(change) }),
+            Subject::Item(_) => None,
+        }
+    }
+
+    /// The quarter hours in which it was seen to have rows.
+    pub fn seen_quarters(&self) -> &[Quarter] {
+        match &self.reason {
+            Reason::Forced(quarters) => quarters,
+            Reason::Changed(_) | Reason::Listed => &[],
+        }
+    }
+
+    fn is_covered_by(&self, summary: &StoredSummary) -> bool {
+        match &self.reason {
+            _ if summary.state == ChangeState::Erased => true,
+            Reason::Changed(change) if change.state == ChangeState::Open && change.seq <= summary.seq => {
+                !change.is_news(Some((summary.seq, summary.state))) || change.at <= summary.until
+            }
+            Reason::Changed(change) => !change.is_news(Some((summary.seq, summary.state))),
+            Reason::Listed => summary.state == ChangeState::Archived,
+            Reason::Forced(_) => false,
+        }
+    }
+}
+
+/// The writes for one journal.
+#[derive(Debug)]
+pub(super) struct Update {
+    pub id: JournalId,
+    /// Encoded interval rows.
+    pub rows: Vec<(Quarter, Bytes)>,
+    /// The pass sets its timestamp.
+    pub summary: Option<StoredSummary>,
+}
+
+impl Update {
+    /// The days of the changed rows, and the last day, because the summary changes too.
+    pub fn days(&self) -> impl Iterator<Item = Day> {
+        let last = self.summary.iter().filter_map(|summary| summary.hashes.keys().next_back());
+        self.rows.iter().map(|(quarter, _)| quarter).chain(last).map(|quarter| quarter.day())
+    }
+}
+
+/// The events of either kind of journal.
+pub(super) enum Events {
+    Conversation(SessionId, Vec<Event>),
+    AgentDay(AgentId, Vec<AgentEvent>),
+}
+
+impl Events {
+    pub fn last(&self) -> Seq {
+        Seq(match self {
+            Self::Conversation(_, events) => events.len(),
+            Self::AgentDay(_, events) => events.len(),
+        } as u64)
+    }
+
+    /// Removes the events after `seq`, and returns the time of the first of them.
+    pub fn truncate(&mut self, seq: Seq) -> Option<Time> {
+        let kept = seq.min(self.last()).0 as usize;
+        match self {
+            Self::Conversation(_, events) => events.drain(kept..).next().map(|event| event.at),
+            Self::AgentDay(_, events) => events.drain(kept..).next().map(|event| event.at),
+        }
+    }
+}
+
+/// The newest configuration version of each agent, as far as the versions have been read.
+#[derive(Default)]
+struct FormerAgents {
+    /// The active version when the reading began.
+    active: u64,
+    unread_below: u64,
+    versions: BTreeMap<AgentId, u64>,
+}
+
+pub(super) struct Deriver {
+    source: Arc<dyn JournalSource>,
+    former: Mutex<FormerAgents>,
+}
+
+impl Deriver {
+    pub fn new(source: Arc<dyn JournalSource>) -> Self {
+        Self { source, former: Mutex::default() }
+    }
+
+    /// The writes that bring a journal's rows up to date. The hashes in a summary count only if it was written
+    /// after `trusted_after`, because an earlier task may have overwritten rows without reaching the summary.
+    pub async fn update(&self, target: &Target, trusted_after: i64) -> Result<Option<Update>, SourceError> {
+        let id = target.id.clone();
+        let (previous, is_damaged) = match read_summary(&*self.source.rows(), &id).await {
+            Err(SourceError::Unreadable(_)) => (None, true),
+            other => (other?, false),
+        };
+        if previous.as_ref().is_some_and(|summary| target.is_covered_by(summary)) {
+            return Ok(None);
+        }
+        if matches!(&target.reason, Reason::Changed(change) if change.state == ChangeState::Erased) {
+            let erased = previous.map(|summary| StoredSummary { state: ChangeState::Erased, ..summary });
+            return Ok(erased.map(|summary| Update { id, rows: Vec::new(), summary: Some(summary) }));
+        }
+        let empty = Bytes::from(IntervalRow::default().encode());
+        let Some((summary, mut rows)) = self.derive(target, previous.as_ref()).await? else {
+            // The rows of an erased journal stay. Rows that never had a summary belong to no journal.
+            let stray = if previous.is_none() && !is_damaged { target.seen_quarters() } else { &[] };
+            let rows: Vec<_> = stray.iter().map(|quarter| (*quarter, empty.clone())).collect();
+            return Ok((!rows.is_empty()).then_some(Update { id, rows, summary: None }));
+        };
+        let known = previous.iter().flat_map(|previous| previous.hashes.keys()).chain(target.seen_quarters());
+        let obsolete: BTreeSet<_> = known.filter(|quarter| !summary.hashes.contains_key(quarter)).collect();
+        let is_forced = matches!(target.reason, Reason::Forced(_));
+        if let Some(previous) =
+            previous.as_ref().filter(|previous| previous.stamp > trusted_after && !is_forced)
+        {
+            rows.retain(|(quarter, _)| previous.hashes.get(quarter) != summary.hashes.get(quarter));
+        }
+        rows.extend(obsolete.into_iter().map(|quarter| (*quarter, empty.clone())));
+        Ok(Some(Update { id, rows, summary: Some(summary) }))
+    }
+
+    /// The journal's summary and all its interval rows; `None` if it does not exist or does not count.
+    async fn derive(
+        &self,
+        target: &Target,
+        previous: Option<&StoredSummary>,
+    ) -> Result<Option<(StoredSummary, Vec<(Quarter, Bytes)>)>, SourceError> {
+        let Some((events, state)) = self.events(&target.id).await? else { return Ok(None) };
+        let mut until = previous.map_or(Time(0), |previous| previous.until);
+        if let Reason::Changed(change) = &target.reason {
+            let is_recent = self.source.runtime().now().since(change.at) < SHORT_JOURNAL_PATIENCE;
+            let known = previous.map_or(change.seq, |previous| previous.seq.max(change.seq));
+            if events.last() < known && is_recent {
+                return Err(SourceError::Unavailable("its owner lacks announced events".to_owned()));
+            }
+            if matches!(events, Events::AgentDay(..)) {
+                until = until.max(change.at);
+            }
+        }
+        let center = self.center_for(&events).await?;
+        let unit = previous.map(|previous| previous.summary.unit());
+        let context = AgentContext { center: &center, unit, until };
+        let Some(Aggregate { summary, intervals }) = self.aggregate(&events, context).await? else {
+            return Ok(None);
+        };
+        let rows: Vec<_> =
+            intervals.iter().map(|(quarter, row)| (*quarter, Bytes::from(row.encode()))).collect();
+        let hashes = rows.iter().map(|(quarter, row)| (*quarter, hash(row))).collect();
+        let (seq, definition, config) = (events.last(), DEFINITION_VERSION, center.version);
+        Ok(Some((StoredSummary { summary, seq, state, definition, config, until, stamp: 0, hashes }, rows)))
+    }
+
+    pub async fn events(&self, id: &JournalId) -> Result<Option<(Events, ChangeState)>, SourceError> {
+        let state = |is_archived| if is_archived { ChangeState::Archived } else { ChangeState::Open };
+        Ok(match id {
+            JournalId::Session(session) => {
+                let journal = self.source.conversation(*session).await?;
+                journal.map(|journal| {
+                    (Events::Conversation(*session, journal.events), state(journal.is_archived))
+                })
+            }
+            JournalId::Agent(agent, run) => {
+                let journal = self.source.agent_day(agent.clone(), *run).await?;
+                journal.map(|journal| {
+                    (Events::AgentDay(agent.clone(), journal.events), state(journal.is_archived))
+                })
+            }
+        })
+    }
+
+    /// The active configuration, or for a former agent's journal the last version that had the agent.
+    pub async fn center_for(&self, events: &Events) -> Result<Arc<Center>, SourceError> {
+        let active = self.source.center();
+        let agent = match events {
+            Events::AgentDay(agent, _) if !active.agents.contains_key(agent) => agent,
+            Events::AgentDay(..) | Events::Conversation(..) => return Ok(active),
+        };
+        let mut former = self.former.lock().await;
+        if former.active != active.version {
+            *former = FormerAgents {
+                active: active.version,
+                unread_below: active.version,
+                versions: BTreeMap::new(),
+            };
+        }
+        while !former.versions.contains_key(agent) && former.unread_below > 1 {
+            let version = former.unread_below - 1;
+            let center = self.source.center_version(version).await?;
+            for name in center.iter().flat_map(|center| center.agents.keys()) {
+                former.versions.entry(name.clone()).or_insert(version);
+            }
+            former.unread_below = version;
+        }
+        let Some(version) = former.versions.get(agent).copied() else { return Ok(active) };
+        drop(former);
+        Ok(self.source.center_version(version).await?.unwrap_or(active))
+    }
+
+    /// Of the context, a conversation uses only the configuration. A panic makes only this journal unreadable.
+    pub async fn aggregate(
+        &self,
+        events: &Events,
+        context: AgentContext<'_>,
+    ) -> Result<Option<Aggregate>, SourceError> {
+        let outcome = match events {
+            Events::AgentDay(_, events) => {
+                catch_unwind(AssertUnwindSafe(|| aggregate::agent_day(events, context)))
+            }
+            Events::Conversation(id, events) => {
+                let created = match events.first().map(|event| &event.what) {
+                    Some(EventKind::Created(init)) => self.source.center_version(init.config).await?,
+                    _ => None,
+                };
+                let versions = Versions {
+                    created: created.as_deref().unwrap_or(context.center),
+                    current: context.center,
+                };
+                catch_unwind(AssertUnwindSafe(|| aggregate::conversation(*id, events, versions)))
+            }
+        };
+        outcome.map_err(|_| SourceError::Unreadable("its aggregation panicked".to_owned()))
+    }
+}

@@ -1,0 +1,24 @@
+//! The maintenance task, which is the only writer of interval, summary and rollup rows. `docs/protocol.md`
+//! gives its rules.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `task` | Follows the feed, and between its passes runs the backfill, rebuilds and nightly work |
+//! | `derive` | Aggregates one journal, and decides which of its rows change |
+//! | `pass` | Stores the rows of one pass in a safe order |
+//! | `walk` | Visits the journals and rollups of some days, step by step |
+//! | `rebuild` | Requests from any node to the task |
+//! | `check` | Compares stored rows with their sources, on any node |
+
+mod check;
+mod derive;
+mod names;
+mod pass;
+mod rebuild;
+mod task;
+pub(crate) mod walk;
+
+pub use check::{Check, CheckError, CheckPage, Difference};
+pub use rebuild::{Backlog, Rebuild, RebuildError, backlog, request_rebuild};
+pub use task::MaintenanceTask;
+pub use walk::{Days, WalkProgress};

@@ -1,0 +1,182 @@
+//! The writes of a pass, in the order that lets a successor repeat it (rules S1 to S5 of `docs/protocol.md`).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::{StreamExt, stream};
+use holdfast_core::runtime::Runtime;
+use holdfast_core::shard::api::background::Lease;
+use holdfast_core::store::rows::{Batch, Mutation, Pending, Rows};
+use holdfast_reports::{Day, Quarter};
+
+use super::derive::Update;
+use super::names;
+use super::walk::day_of;
+use crate::progress::{self, Progress};
+use crate::rows::{DayRollups, RollupChange, interval_mutation};
+use crate::stored::StoredSummary;
+
+/// The most rows and bytes of one write, and the writes in flight. They leave room for live traffic.
+const BATCH_ROWS: usize = 256;
+const BATCH_BYTES: usize = 256 << 10;
+const CONCURRENT_WRITES: usize = 4;
+
+/// The first and the longest pause after a failure.
+const FIRST_PAUSE: Duration = Duration::from_millis(100);
+const LONGEST_PAUSE: Duration = Duration::from_secs(10);
+
+/// The pauses between the attempts of one operation.
+pub(super) struct Backoff(Duration);
+
+impl Backoff {
+    pub const fn new() -> Self {
+        Self(FIRST_PAUSE)
+    }
+
+    /// Only a failure that has lasted for some seconds is logged.
+    pub fn pause(&mut self, runtime: &dyn Runtime, error: impl Display) -> Pending<()> {
+        let pause = self.0;
+        if pause == LONGEST_PAUSE {
+            tracing::warn!(%error, "statistics are delayed; retrying");
+        }
+        self.0 = (pause * 2).min(LONGEST_PAUSE);
+        runtime.sleep(pause)
+    }
+}
+
+/// What a pass stores.
+#[derive(Default)]
+pub(super) struct Pass {
+    pub updates: Vec<Update>,
+    /// Whether a later pass sums the updated quarter hours.
+    pub sums_later: bool,
+    /// Rollups that were summed already.
+    pub rollups: Vec<RollupChange>,
+    /// Further writes that follow the fence check.
+    pub finally: Vec<Mutation>,
+}
+
+pub(super) struct Writer {
+    rows: Arc<dyn Rows>,
+    runtime: Arc<dyn Runtime>,
+    lease: Arc<dyn Lease>,
+    /// The stored rollups of the current day, which nearly every pass changes.
+    today: Option<(Day, DayRollups)>,
+}
+
+impl Writer {
+    pub fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, lease: Arc<dyn Lease>) -> Self {
+        Self { rows, runtime, lease, today: None }
+    }
+
+    /// Stores the pass and then the progress. It retries until it succeeds, because interval rows must not be
+    /// left without their sums.
+    pub async fn commit(&mut self, pass: Pass, progress: &mut Progress) {
+        let Pass { updates, sums_later, rollups, mut finally } = pass;
+        let stamp = self.lease.stamp().await;
+        let days: BTreeSet<Day> = updates.iter().flat_map(Update::days).collect();
+        self.store(days.into_iter().map(|day| progress::revise(day, stamp)).collect()).await;
+        let (mut intervals, mut affected) = (Vec::new(), BTreeMap::<Day, BTreeSet<Quarter>>::new());
+        for Update { id, rows, summary } in updates {
+            for (quarter, row) in rows {
+                affected.entry(quarter.day()).or_default().insert(quarter);
+                intervals.push(interval_mutation(quarter, &id, row, stamp));
+            }
+            finally.extend(summary.map(|summary| StoredSummary { stamp, ..summary }.mutation(&id)));
+        }
+        self.store(intervals).await;
+        if !sums_later {
+            self.sum(affected, stamp).await;
+        }
+        if !rollups.is_empty() {
+            self.today = None;
+            self.store(rollups.iter().map(|change| change.mutation(stamp)).collect()).await;
+        }
+        self.lease.confirm().await;
+        self.store(finally).await;
+        progress.stamp = stamp;
+        self.store(vec![progress.mutation()]).await;
+    }
+
+    async fn sum(&mut self, affected: BTreeMap<Day, BTreeSet<Quarter>>, stamp: i64) {
+        let mut changes = Vec::new();
+        for (day, quarters) in affected {
+            let cached = self.today.take_if(|(cached, _)| *cached == day).map(|(_, rollups)| rollups);
+            let mut rollups = self.refreshed(day, cached, &Vec::from_iter(quarters)).await;
+            changes.extend(rollups.take_changes().iter().map(|change| change.mutation(stamp)));
+            if day == day_of(self.runtime.now()) {
+                self.today = Some((day, rollups));
+            }
+            if changes.len() >= BATCH_ROWS * CONCURRENT_WRITES {
+                self.store(std::mem::take(&mut changes)).await;
+            }
+        }
+        self.store(changes).await;
+    }
+
+    async fn refreshed(&self, day: Day, mut cached: Option<DayRollups>, quarters: &[Quarter]) -> DayRollups {
+        let mut backoff = Backoff::new();
+        loop {
+            let attempt = async {
+                let mut rollups = match cached.take() {
+                    Some(rollups) => rollups,
+                    None => DayRollups::read(&*self.rows, day).await?,
+                };
+                rollups.refresh(&*self.rows, quarters).await.map(|undecodable| (rollups, undecodable))
+            };
+            let (rollups, undecodable) = match attempt.await {
+                Ok(found) => found,
+                Err(error) => {
+                    backoff.pause(&*self.runtime, error).await;
+                    continue;
+                }
+            };
+            if let Some((_, id)) = undecodable.first() {
+                let journal = names::journal(id);
+                tracing::warn!(journal, "an interval row is damaged; run `holdfast statistics check`");
+            }
+            return rollups;
+        }
+    }
+
+    async fn store(&self, mutations: Vec<Mutation>) {
+        let writes: Vec<_> = batches(mutations).into_iter().map(|batch| self.write(batch)).collect();
+        stream::iter(writes).buffer_unordered(CONCURRENT_WRITES).collect::<()>().await;
+    }
+
+    /// Retries with the same bytes. It waits while the store rejects new input, whose reserve is for journals.
+    async fn write(&self, batch: Batch) {
+        let mut backoff = Backoff::new();
+        loop {
+            let result = match self.rows.admits() {
+                Some(refused) => Err(refused.to_string()),
+                None => self.rows.write(batch.clone()).await.map_err(|error| error.to_string()),
+            };
+            let Err(error) = result else { return };
+            backoff.pause(&*self.runtime, error).await;
+        }
+    }
+}
+
+fn batches(mutations: Vec<Mutation>) -> Vec<Batch> {
+    let (mut batches, mut bytes) = (Vec::<Batch>::new(), 0);
+    for mutation in mutations {
+        let size = match &mutation {
+            Mutation::Put { value, .. } => value.len(),
+            Mutation::Delete { .. } | Mutation::DeletePartition { .. } => 0,
+        };
+        bytes += size;
+        match batches.last_mut() {
+            Some(batch) if batch.mutations.len() < BATCH_ROWS && bytes <= BATCH_BYTES => {
+                batch.mutations.push(mutation);
+            }
+            _ => {
+                batches.push(Batch { mutations: vec![mutation] });
+                bytes = size;
+            }
+        }
+    }
+    batches
+}

@@ -1,0 +1,322 @@
+//! The loop of the maintenance task: what each pass works on, and when.
+
+use std::pin::pin;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use futures_util::future::select;
+use futures_util::{StreamExt, stream};
+use holdfast_core::metrics;
+use holdfast_core::runtime::Runtime;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
+use holdfast_core::store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
+use holdfast_core::store::rows::Rows;
+use holdfast_core::types::Time;
+use holdfast_reports::Day;
+use jiff::tz::TimeZone;
+
+use super::derive::{CONCURRENT_JOURNALS, Deriver, Reason, Target, Update};
+use super::pass::{Backoff, Pass, Writer};
+use super::walk::{Days, Position, Purpose, Walk, Work, day_of};
+use super::{names, rebuild};
+use crate::progress::{Progress, Recheck};
+
+/// Changed journals per pass.
+const CHANGES_PER_PASS: usize = 20_000;
+
+/// The pause after a pass over the feed is this multiple of its duration, within these bounds, but never
+/// shorter than the pass.
+const PAUSE_FACTOR: u32 = 20;
+const SHORTEST_PAUSE: Duration = Duration::from_secs(2);
+const LONGEST_PAUSE: Duration = Duration::from_secs(5);
+
+/// Milliseconds by which `as_of` must have moved for an idle pass to store it.
+const IDLE_PROGRESS: u64 = 4_000;
+/// Milliseconds after the last change during which a walk yields half of its time to live traffic.
+const TRAFFIC_LASTS: u64 = 15_000;
+/// Milliseconds between two deletions of expired change rows.
+const EXPIRY_EVERY: u64 = 3_600_000;
+/// The hour of the nightly work, in the time zone of reports. It precedes the export.
+const NIGHT_HOUR: i8 = 2;
+/// The interval of polling for the storage level, and of updating the lag metric.
+const TICK: Duration = Duration::from_secs(1);
+
+/// Derives the statistics from the change feed. Register it with the router of every node.
+pub struct MaintenanceTask {
+    source: Arc<dyn JournalSource>,
+}
+
+impl MaintenanceTask {
+    /// The task does nothing below storage level 3.
+    #[must_use]
+    pub fn new(source: Arc<dyn JournalSource>) -> Self {
+        Self { source }
+    }
+}
+
+impl MaintenanceJob for MaintenanceTask {
+    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+        let (source, runtime) = (self.source.clone(), self.source.runtime());
+        Box::pin(async move {
+            while source.center().level < changes::LEVEL {
+                runtime.sleep(TICK).await;
+            }
+            let lag = Lag(AtomicU64::new(runtime.now().0));
+            let work = async { Task::resume(source, lease).await.run(&lag).await };
+            select(pin!(work), pin!(lag.report(&*runtime))).await;
+        })
+    }
+}
+
+/// The stored `as_of`, from which the metric keeps growing while a pass is stuck.
+struct Lag(AtomicU64);
+
+impl Lag {
+    async fn report(&self, runtime: &dyn Runtime) {
+        loop {
+            let millis = runtime.now().since(Time(self.0.load(Ordering::Relaxed)));
+            metrics::reports().statistics_behind.set((millis / 1_000).cast_signed());
+            runtime.sleep(TICK).await;
+        }
+    }
+}
+
+impl Drop for Lag {
+    fn drop(&mut self) {
+        metrics::reports().statistics_behind.set(0);
+    }
+}
+
+struct Task {
+    source: Arc<dyn JournalSource>,
+    rows: Arc<dyn Rows>,
+    runtime: Arc<dyn Runtime>,
+    deriver: Deriver,
+    writer: Writer,
+    reader: FeedReader,
+    progress: Progress,
+    /// Every later timestamp is this task's.
+    first_stamp: i64,
+    last_change: Time,
+    last_expiry: Time,
+}
+
+impl Task {
+    async fn resume(source: Arc<dyn JournalSource>, lease: Arc<dyn Lease>) -> Self {
+        let (rows, runtime, mut backoff) = (source.rows(), source.runtime(), Backoff::new());
+        let progress = loop {
+            match Progress::read(&*rows).await {
+                Ok(stored) => break stored.unwrap_or_else(|| first_progress(runtime.now())),
+                Err(error) => backoff.pause(&*runtime, error).await,
+            }
+        };
+        let first_stamp = lease.stamp().await;
+        Self {
+            deriver: Deriver::new(source.clone()),
+            writer: Writer::new(rows.clone(), runtime.clone(), lease),
+            reader: FeedReader::new(progress.cursor),
+            source,
+            rows,
+            runtime,
+            progress,
+            first_stamp,
+            last_change: Time(0),
+            last_expiry: Time(0),
+        }
+    }
+
+    /// Alternates between a pass over the feed and, during the pause after it, the steps of a walk.
+    async fn run(mut self, lag: &Lag) {
+        let mut backoff = Backoff::new();
+        loop {
+            lag.0.store(self.progress.as_of.0, Ordering::Relaxed);
+            let began = self.clock();
+            let has_more = match self.follow_feed().await {
+                Ok(has_more) => has_more,
+                Err(error) => {
+                    backoff.pause(&*self.runtime, error).await;
+                    continue;
+                }
+            };
+            lag.0.store(self.progress.as_of.0, Ordering::Relaxed);
+            self.expire_feed().await;
+            let took = self.clock().saturating_sub(began);
+            let pause = (took * PAUSE_FACTOR).clamp(SHORTEST_PAUSE, LONGEST_PAUSE).max(took);
+            let until = self.clock() + if has_more { Duration::ZERO } else { pause };
+            match self.walk_until(until).await {
+                Ok(()) => backoff = Backoff::new(),
+                Err(error) => backoff.pause(&*self.runtime, error).await,
+            }
+            self.runtime.sleep(until.saturating_sub(self.clock())).await;
+        }
+    }
+
+    fn clock(&self) -> Duration {
+        Duration::from_nanos(self.runtime.monotonic())
+    }
+
+    /// One pass over the feed. Returns whether more changes are ready.
+    async fn follow_feed(&mut self) -> Result<bool, SourceError> {
+        let batch = self.reader.read(&*self.rows, self.runtime.now(), CHANGES_PER_PASS).await?;
+        let targets = batch.changes.into_iter().filter_map(Target::changed).collect();
+        let (updates, failed) = self.derive(targets).await;
+        let (now, mut as_of) = (self.runtime.now(), batch.as_of);
+        for (target, error) in failed {
+            let Reason::Changed(change) = target.reason else { continue };
+            tracing::debug!(journal = names::journal(&target.id), %error, "a changed journal is deferred");
+            as_of = as_of.min(change.at);
+            self.reader.defer(change, now);
+        }
+        let cursor = self.reader.cursor();
+        as_of = as_of.min(cursor.time().plus(SETTLED_AFTER));
+        if !updates.is_empty() {
+            self.last_change = now;
+        } else if self.progress.stamp > 0 && as_of.0.abs_diff(self.progress.as_of.0) < IDLE_PROGRESS {
+            return Ok(batch.has_more);
+        }
+        (self.progress.cursor, self.progress.as_of) = (cursor, as_of);
+        self.writer.commit(Pass { updates, ..Pass::default() }, &mut self.progress).await;
+        Ok(batch.has_more)
+    }
+
+    /// The updates, and the journals that cannot be read now. Those that can never be read are skipped.
+    async fn derive(&self, targets: Vec<Target>) -> (Vec<Update>, Vec<(Target, SourceError)>) {
+        let (deriver, first_stamp) = (&self.deriver, self.first_stamp);
+        let read = move |target: Target| async move { (deriver.update(&target, first_stamp).await, target) };
+        let mut reads = stream::iter(targets).map(read).buffer_unordered(CONCURRENT_JOURNALS);
+        let (mut updates, mut failed) = (Vec::new(), Vec::new());
+        while let Some((result, target)) = reads.next().await {
+            match result {
+                Ok(update) => updates.extend(update),
+                Err(error @ SourceError::Unavailable(_)) => failed.push((target, error)),
+                Err(SourceError::Unreadable(error)) => {
+                    let journal = names::journal(&target.id);
+                    tracing::warn!(journal, error, "a journal cannot be read and is missing from statistics");
+                }
+            }
+        }
+        (updates, failed)
+    }
+
+    async fn expire_feed(&mut self) {
+        let now = self.runtime.now();
+        if now.0.abs_diff(self.last_expiry.0) < EXPIRY_EVERY {
+            return;
+        }
+        self.last_expiry = now;
+        if let Err(error) = changes::delete_expired(&*self.rows, self.progress.cursor, now).await {
+            tracing::warn!(%error, "could not delete expired change rows; retrying in an hour");
+        }
+    }
+
+    /// Takes steps of the current walk, or of the next one that is due, until the time is up.
+    async fn walk_until(&mut self, until: Duration) -> Result<(), SourceError> {
+        if self.progress.walk.is_none() {
+            self.progress.walk = self.next_walk().await?;
+        }
+        while let Some(walk) = self.progress.walk.clone() {
+            let began = self.clock();
+            self.step(&walk).await?;
+            if self.runtime.now().since(self.last_change) < TRAFFIC_LASTS {
+                self.runtime.sleep(self.clock().saturating_sub(began)).await;
+            }
+            if self.clock() >= until {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    async fn next_walk(&mut self) -> Result<Option<Walk>, SourceError> {
+        if let Some((id, days)) = rebuild::requests(&*self.rows).await?.into_iter().next() {
+            return Ok(Some(Walk::new(Purpose::Rebuild(id), days)));
+        }
+        let now = self.runtime.now();
+        if let Some(recheck) = self.progress.recheck.take_if(|recheck| recheck.due <= now) {
+            return Ok(Some(Walk::new(Purpose::Recheck, Days::between(recheck.from, now))));
+        }
+        let day = self.progress.next_night.max(day_of(Time(now.0.saturating_sub(RETENTION))));
+        let is_followed = self.progress.cursor.time() >= Days::one(day).end();
+        if !is_followed
+            || night_after(day, self.source.center().report_zone()).is_none_or(|night| now < night)
+        {
+            return Ok(None);
+        }
+        self.progress.next_night = Day(day.0 + 1);
+        Ok(Some(Walk::new(Purpose::Nightly, Days::one(day))))
+    }
+
+    /// One pass over a step of a walk. If a journal cannot be read now, the step is repeated later.
+    async fn step(&mut self, walk: &Walk) -> Result<(), SourceError> {
+        let began = self.runtime.now();
+        let (work, mut next) = walk.step(&*self.source).await?;
+        let mut pass = Pass { sums_later: walk.sums_later(), ..Pass::default() };
+        match work {
+            Work::Journals(targets) => {
+                let (updates, mut failed) = self.derive(targets).await;
+                if let Some((target, error)) = failed.pop() {
+                    return Err(SourceError::Unavailable(format!("{}: {error}", names::journal(&target.id))));
+                }
+                pass.updates = updates;
+            }
+            Work::Rollups(_, changes, _) => pass.rollups = changes,
+        }
+        if pass.sums_later {
+            pass.updates.iter().flat_map(Update::days).for_each(|day| next.sum_also(day));
+        }
+        if let Some(recheck) = self.progress.recheck.as_mut().filter(|recheck| began < recheck.due) {
+            let summaries = pass.updates.iter().filter_map(|update| update.summary.as_ref());
+            let open = summaries.filter(|summary| summary.state == ChangeState::Open);
+            let starts = open.filter_map(|summary| summary.first_day()).map(|day| Days::one(day).start());
+            recheck.from = starts.fold(recheck.from, Time::min);
+        }
+        let (is_finished, count) = (next.position == Position::Finished, next.journals);
+        if let (Purpose::Rebuild(id), true) = (walk.purpose, is_finished) {
+            pass.finally.push(rebuild::delete(id));
+        }
+        let repairs = (pass.updates.len() + pass.rollups.len()) as u64;
+        self.progress.walk = (!is_finished).then_some(next);
+        self.writer.commit(pass, &mut self.progress).await;
+        match walk.purpose {
+            Purpose::Nightly if repairs > 0 => {
+                metrics::reports().statistics_repairs.inc_by(repairs);
+                tracing::warn!(count = repairs, "the nightly check repaired statistics");
+            }
+            Purpose::Backfill if is_finished => {
+                tracing::info!(count, "the backfill of statistics is complete")
+            }
+            Purpose::Rebuild(_) if is_finished => {
+                tracing::info!(count, "a rebuild of statistics is complete")
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+/// The progress when the cluster has just reached level 3. The backfill starts at once. What an owner that has
+/// not learned the level yet changes behind it is found by the recheck.
+fn first_progress(now: Time) -> Progress {
+    let cursor = FeedCursor::starting(now);
+    let days = Days { first: Day(0), last: Day(day_of(now).0 + 1) };
+    Progress {
+        stamp: 0,
+        cursor,
+        as_of: now,
+        next_night: day_of(now),
+        recheck: Some(Recheck { due: now.plus(SETTLED_AFTER), from: cursor.time() }),
+        walk: Some(Walk::new(Purpose::Backfill, days)),
+    }
+}
+
+/// The first [`NIGHT_HOUR`] in the zone after the end of a UTC day.
+fn night_after(day: Day, zone: &str) -> Option<Time> {
+    // The configuration was checked against the time zone database of the release that applied it.
+    let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
+    let end = names::start(Day(day.0 + 1).quarter(0)).to_zoned(zone.clone());
+    let date = if end.hour() < NIGHT_HOUR { end.date() } else { end.date().tomorrow().ok()? };
+    let night = date.at(NIGHT_HOUR, 0, 0, 0).to_zoned(zone).ok()?;
+    u64::try_from(night.timestamp().as_millisecond()).ok().map(Time)
+}

@@ -1,0 +1,75 @@
+//! Finds agents' working days by time. They are in no list, but their runs are numbered in order.
+
+use holdfast_core::agent::AgentDay;
+use holdfast_core::shard::api::background::{JournalSource, SourceError};
+use holdfast_core::store::codec::decode_agent;
+use holdfast_core::store::journal::keys;
+use holdfast_core::store::journal::record::{RecordHead, part_key};
+use holdfast_core::store::rows::{ReadError, Rows, Slice, Table};
+use holdfast_core::types::{AgentId, JournalId};
+
+use super::{Days, Position};
+
+/// Working days per step. One has up to 96 interval rows.
+const RUNS_PER_STEP: usize = 500;
+/// Agents per step. Each takes about 40 small reads.
+const AGENTS_PER_STEP: usize = 25;
+
+/// The next journals that may overlap `days`, and where to continue unless they are the last.
+pub(super) async fn runs(
+    source: &dyn JournalSource,
+    days: Days,
+    (from_agent, from_run): (&AgentId, u32),
+) -> Result<(Vec<JournalId>, Option<Position>), SourceError> {
+    let (rows, agents) = (&*source.rows(), source.agents().await?.split_off(from_agent));
+    let mut journals = Vec::new();
+    for (visited, agent) in agents.into_iter().enumerate() {
+        if visited == AGENTS_PER_STEP {
+            return Ok((journals, Some(Position::Agents(agent, 1))));
+        }
+        let from = if agent == *from_agent { from_run } else { 1 };
+        let ends_before = |day: Option<AgentDay>| day.is_some_and(|day| day.last_at() < days.start());
+        let first = first_run_unless(rows, &agent, from, ends_before).await?;
+        let ends_within = |day: Option<AgentDay>| day.is_none_or(|day| day.last_at() < days.end());
+        let last = first_run_unless(rows, &agent, first, ends_within).await?;
+        for run in first..=last {
+            if journals.len() == RUNS_PER_STEP {
+                return Ok((journals, Some(Position::Agents(agent, run))));
+            }
+            journals.push(JournalId::Agent(agent.clone(), run));
+        }
+    }
+    Ok((journals, None))
+}
+
+/// The first run from `from` on that has no record or fails the test, by doubling the step and then halving
+/// it. The test gets `None` for a record that cannot be decoded.
+async fn first_run_unless(
+    rows: &dyn Rows,
+    agent: &AgentId,
+    from: u32,
+    test: impl Fn(Option<AgentDay>) -> bool,
+) -> Result<u32, ReadError> {
+    let (mut first, mut step, mut is_bounded) = (from, 1_u32, false);
+    while step > 0 {
+        let Some(next) = first.checked_add(step) else { break };
+        let slice = Slice {
+            table: Table::Records,
+            partition: keys::journal(&JournalId::Agent(agent.clone(), next - 1)).into(),
+            from: part_key(0),
+            to: Some(part_key(1)),
+            limit: 1,
+            bytes: usize::MAX,
+            reverse: false,
+        };
+        let record = rows.read(slice).await?.rows.pop();
+        let decode = |value: &[u8]| decode_agent(&RecordHead::read(value).ok()?.state).ok();
+        if record.is_some_and(|row| test(decode(&row.value))) {
+            first = next;
+        } else {
+            is_bounded = true;
+        }
+        step = if is_bounded { step / 2 } else { step.saturating_mul(2) };
+    }
+    Ok(first)
+}

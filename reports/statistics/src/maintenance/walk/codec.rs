@@ -1,0 +1,74 @@
+//! The stored form of a walk, which is also the cursor of a check.
+
+use bytes::Bytes;
+use holdfast_core::store::changes::{FeedScan, ListWalk};
+use holdfast_core::types::AgentId;
+use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
+use holdfast_reports::{Day, Quarter};
+
+use super::{Days, Position, Purpose, Walk, day_of};
+use crate::stored::small;
+
+const VERSION: u8 = 1;
+const INVALID: DecodeError = DecodeError("the position of a walk is damaged");
+
+impl Walk {
+    pub fn encode(&self) -> Vec<u8> {
+        let (purpose, request) = match self.purpose {
+            Purpose::Backfill => (b'b', 0),
+            Purpose::Recheck => (b'a', 0),
+            Purpose::Nightly => (b'n', 0),
+            Purpose::Rebuild(request) => (b'r', request),
+            Purpose::Check => (b'c', 0),
+        };
+        let (phase, number, key) = match &self.position {
+            Position::Conversations(list) => (b'c', 0, list.to_bytes()),
+            Position::Agents(agent, run) => (b'a', *run, agent.0.clone().into_bytes()),
+            Position::Intervals(quarter, from) => (b'i', quarter.0, from.to_vec()),
+            Position::Feed(scan) => (b'f', 0, scan.position().to_vec()),
+            Position::Rollups(quarter) => (b'r', quarter.0, Vec::new()),
+            Position::Finished => (b'e', 0, Vec::new()),
+        };
+        let mut out = vec![VERSION, purpose, phase];
+        put_integer(&mut out, request);
+        put_integer(&mut out, self.journals);
+        for small in [self.days.first.0, self.days.last.0, self.summed.first.0, self.summed.last.0, number] {
+            put_integer(&mut out, small.into());
+        }
+        put_bytes(&mut out, &key);
+        out
+    }
+
+    /// Rejects a position outside the walk's days.
+    pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
+        let mut row = Reader::versioned(bytes, VERSION)?;
+        let (purpose, phase, request, journals) = (row.byte()?, row.byte()?, row.integer()?, row.integer()?);
+        let purpose = match purpose {
+            b'b' => Purpose::Backfill,
+            b'a' => Purpose::Recheck,
+            b'n' => Purpose::Nightly,
+            b'r' => Purpose::Rebuild(request),
+            b'c' => Purpose::Check,
+            _ => return Err(INVALID),
+        };
+        let days = Days { first: Day(small(&mut row)?), last: Day(small(&mut row)?) };
+        let summed = Days { first: Day(small(&mut row)?), last: Day(small(&mut row)?) };
+        let (number, key) = (small(&mut row)?, row.bytes()?);
+        let is_within = |list: &ListWalk| list.reached().is_some_and(|at| day_of(at) <= days.last);
+        let quarter = Quarter(number);
+        let position = match phase {
+            b'c' => ListWalk::from_bytes(key).ok().filter(is_within).map(Position::Conversations),
+            b'a' if number > 0 => {
+                String::from_utf8(key.to_vec()).ok().map(|name| Position::Agents(AgentId(name), number))
+            }
+            b'i' if days.contains(quarter.day()) => {
+                Some(Position::Intervals(quarter, Bytes::copy_from_slice(key)))
+            }
+            b'f' if purpose == Purpose::Nightly => FeedScan::resume(key, days.end()).map(Position::Feed),
+            b'r' if summed.contains(quarter.day()) => Some(Position::Rollups(quarter)),
+            b'e' => Some(Position::Finished),
+            _ => None,
+        };
+        Ok(Self { purpose, days, summed, position: position.ok_or(INVALID)?, journals })
+    }
+}

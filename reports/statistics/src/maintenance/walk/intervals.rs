@@ -1,0 +1,56 @@
+//! Finds the interval rows that a walk by start time does not account for: those of conversations that started
+//! before its first day, and those that their journal's summary does not list.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use holdfast_core::shard::api::background::SourceError;
+use holdfast_core::store::rows::Rows;
+use holdfast_core::types::JournalId;
+use holdfast_reports::{IntervalRow, Quarter};
+
+use super::{Days, JOURNALS_PER_STEP, Position};
+use crate::maintenance::derive::{CONCURRENT_JOURNALS, Reason, Target};
+use crate::rows::{Range, intervals};
+use crate::stored::{hash, read_summary};
+
+/// The journals of the next such rows, and where to continue unless they are the last.
+pub(super) async fn unaccounted(
+    rows: &dyn Rows,
+    days: Days,
+    (mut quarter, mut from): (Quarter, Bytes),
+) -> Result<(Vec<Target>, Option<Position>), SourceError> {
+    let (day, empty) = (quarter.day(), IntervalRow::default().encode());
+    let mut found = BTreeMap::<JournalId, Vec<(Quarter, u64)>>::new();
+    while quarter.day() == day && found.len() < JOURNALS_PER_STEP {
+        let (page, rest) = Range { from, ..intervals::range(quarter) }.page(rows).await?;
+        for row in page.iter().filter(|row| row.value != empty) {
+            let journal = intervals::parse_journal(&row.clustering)?;
+            found.entry(journal).or_default().push((quarter, hash(&row.value)));
+        }
+        (quarter, from) = rest.map_or((quarter.next(), Bytes::new()), |rest| (quarter, rest.from));
+    }
+    let reads: Vec<_> = found.into_iter().map(|(id, hashes)| target(rows, days, id, hashes)).collect();
+    let targets: Vec<_> = stream::iter(reads).buffered(CONCURRENT_JOURNALS).try_collect().await?;
+    let next = (quarter.day() <= days.last).then_some(Position::Intervals(quarter, from));
+    Ok((targets.into_iter().flatten().collect(), next))
+}
+
+async fn target(
+    rows: &dyn Rows,
+    days: Days,
+    id: JournalId,
+    hashes: Vec<(Quarter, u64)>,
+) -> Result<Option<Target>, SourceError> {
+    let summary = match read_summary(rows, &id).await {
+        Err(SourceError::Unreadable(_)) => None,
+        other => other?,
+    };
+    let is_accounted = summary.is_some_and(|summary| {
+        let was_visited = matches!(id, JournalId::Agent(..)) || summary.first_day() >= Some(days.first);
+        was_visited && hashes.iter().all(|(quarter, hash)| summary.hashes.get(quarter) == Some(hash))
+    });
+    let quarters = hashes.into_iter().map(|(quarter, _)| quarter).collect();
+    Ok((!is_accounted).then_some(Target { id, reason: Reason::Forced(quarters) }))
+}

@@ -1,0 +1,264 @@
+//! A resumable walk through the journals and rollups of some days, in steps of bounded size. It only reads.
+//!
+//! | Purpose | Phases |
+//! |---|---|
+//! | Backfill | Conversations, agents, rollups |
+//! | Recheck | Conversations, agents |
+//! | Rebuild, check | Conversations, agents, intervals, rollups |
+//! | Nightly | Feed, rollups |
+
+mod agents;
+mod codec;
+mod intervals;
+
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+
+use bytes::Bytes;
+use holdfast_core::shard::api::background::{JournalSource, SourceError};
+use holdfast_core::store::changes::{Change, FeedScan, List, ListWalk, Subject};
+use holdfast_core::store::rows::Rows;
+use holdfast_core::types::{AgentId, JournalId, Time};
+use holdfast_reports::{Day, Quarter};
+
+use super::derive::{Reason, Target};
+use super::names::date;
+use crate::rows::{DayRollups, RollupChange};
+
+/// Journals per step.
+pub(crate) const JOURNALS_PER_STEP: usize = 2_000;
+/// Nanoseconds after which a step stops summing further quarter hours.
+const SUMMING_NANOS: u64 = 1_000_000_000;
+/// Quarter hours that are summed between two looks at the clock.
+const QUARTERS_AT_ONCE: usize = 4;
+
+/// Whole UTC days, both inclusive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Days {
+    pub first: Day,
+    pub last: Day,
+}
+
+impl Days {
+    pub(crate) const fn one(day: Day) -> Self {
+        Self { first: day, last: day }
+    }
+
+    pub(crate) fn between(from: Time, to: Time) -> Self {
+        Self { first: day_of(from), last: day_of(to) }
+    }
+
+    pub(crate) const fn start(self) -> Time {
+        Time(self.first.quarter(0).start_millis())
+    }
+
+    /// Exclusive.
+    pub(crate) const fn end(self) -> Time {
+        Time(Day(self.last.0.saturating_add(1)).quarter(0).start_millis())
+    }
+
+    pub(crate) fn contains(self, day: Day) -> bool {
+        (self.first..=self.last).contains(&day)
+    }
+}
+
+pub(crate) fn day_of(at: Time) -> Day {
+    Quarter::containing(at.0).day()
+}
+
+/// Why days are walked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Backfill,
+    Recheck,
+    Nightly,
+    /// With the id of the request.
+    Rebuild(u64),
+    Check,
+}
+
+/// Where the next step starts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Position {
+    /// The conversations that started on the days, newest first.
+    Conversations(ListWalk),
+    /// The working days that overlap them, from this agent and run on.
+    Agents(AgentId, u32),
+    /// The interval rows that the earlier phases did not account for, from this key on.
+    Intervals(Quarter, Bytes),
+    Feed(FeedScan),
+    Rollups(Quarter),
+    Finished,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Walk {
+    pub purpose: Purpose,
+    pub days: Days,
+    /// The days of the phase that sums rollups.
+    pub summed: Days,
+    pub position: Position,
+    /// How many journals were visited.
+    pub journals: u64,
+}
+
+/// What a step found.
+pub(crate) enum Work {
+    Journals(Vec<Target>),
+    /// The rollups of this day that differ from their sums, and the interval rows that cannot be decoded.
+    Rollups(Day, Vec<RollupChange>, Vec<(Quarter, JournalId)>),
+}
+
+/// How far a backfill, rebuild or check has come.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WalkProgress {
+    /// How many journals were visited.
+    pub journals: u64,
+    /// The current phase and position, for people to read.
+    pub activity: String,
+}
+
+impl Walk {
+    pub fn new(purpose: Purpose, days: Days) -> Self {
+        let conversations = ListWalk::between(List::Records, days.start(), days.end().moved(-1));
+        let (position, summed) = match purpose {
+            Purpose::Nightly => (Position::Feed(FeedScan::new(days.start(), days.end())), days),
+            Purpose::Backfill => (Position::Conversations(conversations), Days::one(days.last)),
+            Purpose::Recheck | Purpose::Rebuild(_) | Purpose::Check => {
+                (Position::Conversations(conversations), days)
+            }
+        };
+        Self { purpose, days, summed, position, journals: 0 }
+    }
+
+    /// Whether this step leaves the rollups to the last phase. Agents are walked one after another, so summing
+    /// at once would sum every day again for each of them.
+    pub const fn sums_later(&self) -> bool {
+        matches!(
+            (self.purpose, &self.position),
+            (Purpose::Backfill | Purpose::Rebuild(_), Position::Agents(..))
+        )
+    }
+
+    /// Makes the last phase sum this day too.
+    pub fn sum_also(&mut self, day: Day) {
+        self.summed = Days { first: self.summed.first.min(day), last: self.summed.last.max(day) };
+        if let Position::Rollups(next) = &mut self.position {
+            *next = self.summed.first.quarter(0);
+        }
+    }
+
+    pub fn progress(&self) -> WalkProgress {
+        let activity = match &self.position {
+            Position::Conversations(list) => {
+                format!(
+                    "reading the conversations of {}",
+                    date(list.reached().map_or(self.days.first, day_of))
+                )
+            }
+            Position::Agents(..) => "reading agents' working days".to_owned(),
+            Position::Intervals(quarter, _) => {
+                format!("reading the interval rows of {}", date(quarter.day()))
+            }
+            Position::Feed(_) => format!("rereading the changes of {}", date(self.days.first)),
+            Position::Rollups(quarter) => format!("summing the rollups of {}", date(quarter.day())),
+            Position::Finished => "finished".to_owned(),
+        };
+        WalkProgress { journals: self.journals, activity }
+    }
+
+    /// The work of the next step, and the walk after it.
+    pub async fn step(&self, source: &dyn JournalSource) -> Result<(Work, Self), SourceError> {
+        let rows = &*source.rows();
+        let (targets, position) = match &self.position {
+            Position::Conversations(list) => self.conversations(rows, list.clone()).await?,
+            Position::Agents(agent, run) => {
+                let (journals, next) = agents::runs(source, self.days, (agent, *run)).await?;
+                let targets = journals.into_iter().map(|id| Target { id, reason: self.reason() }).collect();
+                (targets, next.unwrap_or_else(|| self.after_agents()))
+            }
+            Position::Intervals(quarter, from) => {
+                let (targets, next) =
+                    intervals::unaccounted(rows, self.days, (*quarter, from.clone())).await?;
+                (targets, next.unwrap_or_else(|| self.rollups()))
+            }
+            Position::Feed(scan) => self.changes(rows, scan.clone()).await?,
+            Position::Rollups(quarter) => return self.sum(source, *quarter).await,
+            Position::Finished => (Vec::new(), Position::Finished),
+        };
+        let journals = self.journals.saturating_add(targets.len() as u64);
+        Ok((Work::Journals(targets), Self { position, journals, ..self.clone() }))
+    }
+
+    fn reason(&self) -> Reason {
+        // A step that sums later must report its days to `sum_also` even when it is repeated.
+        if self.sums_later() || matches!(self.purpose, Purpose::Rebuild(_)) {
+            Reason::Forced(Vec::new())
+        } else {
+            Reason::Listed
+        }
+    }
+
+    const fn rollups(&self) -> Position {
+        Position::Rollups(self.summed.first.quarter(0))
+    }
+
+    const fn after_agents(&self) -> Position {
+        match self.purpose {
+            Purpose::Backfill | Purpose::Nightly => self.rollups(),
+            Purpose::Recheck => Position::Finished,
+            Purpose::Rebuild(_) | Purpose::Check => {
+                Position::Intervals(self.days.first.quarter(0), Bytes::new())
+            }
+        }
+    }
+
+    async fn conversations(
+        &self,
+        rows: &dyn Rows,
+        mut list: ListWalk,
+    ) -> Result<(Vec<Target>, Position), SourceError> {
+        let listed = list.next(rows, JOURNALS_PER_STEP).await?;
+        let targets = listed.into_iter().filter_map(|entry| match entry.subject {
+            Subject::Journal(id) => Some(Target { id, reason: self.reason() }),
+            Subject::Item(_) => None,
+        });
+        let first_agent = Position::Agents(AgentId(String::new()), 1);
+        Ok((targets.collect(), if list.is_finished() { first_agent } else { Position::Conversations(list) }))
+    }
+
+    async fn changes(
+        &self,
+        rows: &dyn Rows,
+        mut scan: FeedScan,
+    ) -> Result<(Vec<Target>, Position), SourceError> {
+        let mut merged = BTreeMap::<Subject, Change>::new();
+        for change in scan.next(rows, JOURNALS_PER_STEP).await? {
+            match merged.entry(change.subject.clone()) {
+                Entry::Vacant(entry) => drop(entry.insert(change)),
+                Entry::Occupied(mut entry) => entry.get_mut().merge(change),
+            }
+        }
+        let targets = merged.into_values().filter_map(Target::changed).collect();
+        Ok((targets, if scan.is_finished() { self.rollups() } else { Position::Feed(scan) }))
+    }
+
+    /// Sums quarter hours from `first` to the end of its day, or as many as the time allows.
+    async fn sum(&self, source: &dyn JournalSource, first: Quarter) -> Result<(Work, Self), SourceError> {
+        let (rows, runtime, day) = (&*source.rows(), source.runtime(), first.day());
+        let mut rollups = DayRollups::read(rows, day).await?;
+        let deadline = runtime.monotonic().saturating_add(SUMMING_NANOS);
+        let quarters: Vec<_> = day.quarters().filter(|quarter| *quarter >= first).collect();
+        let (mut undecodable, mut next) = (Vec::new(), first);
+        for some in quarters.chunks(QUARTERS_AT_ONCE) {
+            undecodable.extend(rollups.refresh(rows, some).await?);
+            next = some.last().map_or(next, |last| last.next());
+            if runtime.monotonic() >= deadline {
+                break;
+            }
+        }
+        let position =
+            if next.day() > self.summed.last { Position::Finished } else { Position::Rollups(next) };
+        Ok((Work::Rollups(day, rollups.take_changes(), undecodable), Self { position, ..self.clone() }))
+    }
+}

@@ -1,0 +1,148 @@
+//! How far the maintenance jobs have come. Any node reads these rows.
+//!
+//! | Row | Partition key | Clustering key | Body |
+//! |---|---|---|---|
+//! | Progress | `p` | The job's name | Defined by the job |
+//! | Revision | `v` | UTC day | The timestamp of the last pass that changed the day's rows |
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use holdfast_core::store::changes::FeedCursor;
+use holdfast_core::store::rows::{Mutation, ReadError, Rows, Table};
+use holdfast_core::types::Time;
+use holdfast_reports::Day;
+use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
+
+use crate::maintenance::walk::{Purpose, Walk};
+use crate::rows::{Range, after};
+use crate::stored::small;
+
+const PROGRESS: Bytes = Bytes::from_static(b"p");
+const REVISIONS: Bytes = Bytes::from_static(b"v");
+const JOB: &str = "statistics";
+const VERSION: u8 = 1;
+
+/// How current the statistics are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Status {
+    /// The changes that were announced before this time are counted. `None` before the first pass.
+    pub as_of: Option<Time>,
+    /// Whether earlier conversations or agent time may still be missing.
+    pub is_backfilling: bool,
+}
+
+/// The status after the last completed pass.
+pub async fn status(rows: &dyn Rows) -> Result<Status, ReadError> {
+    let progress = Progress::read(rows).await?;
+    Ok(Status {
+        as_of: progress.as_ref().map(|progress| progress.as_of),
+        is_backfilling: progress.is_none_or(|progress| progress.purpose() == Some(Purpose::Backfill)),
+    })
+}
+
+/// For each UTC day from `first` to `last` that has rows, a number that changes whenever its interval rows or
+/// their summaries change. A reader takes it before it reads the rows. It is negative while a pass is writing
+/// them, and changes again when that pass completes.
+pub async fn day_revisions(rows: &dyn Rows, first: Day, last: Day) -> Result<BTreeMap<Day, i64>, ReadError> {
+    let completed = Progress::read(rows).await?.map_or(0, |progress| progress.stamp);
+    let (from, to) = (day_key(first), Some(after(&day_key(last))));
+    let found = Range { partition: REVISIONS, from, to }.all(rows).await?;
+    let revisions = found.iter().filter_map(|row| {
+        let day = Day(u32::from_be_bytes(*row.clustering.first_chunk()?));
+        let stamp = i64::from_be_bytes(*row.value.first_chunk()?);
+        Some((day, if stamp > completed { -stamp } else { stamp }))
+    });
+    Ok(revisions.collect())
+}
+
+pub(crate) fn revise(day: Day, timestamp: i64) -> Mutation {
+    let value = Bytes::copy_from_slice(&timestamp.to_be_bytes());
+    Mutation::Put {
+        table: Table::Statistics,
+        partition: REVISIONS,
+        clustering: day_key(day),
+        value,
+        timestamp,
+    }
+}
+
+fn day_key(day: Day) -> Bytes {
+    Bytes::copy_from_slice(&day.0.to_be_bytes())
+}
+
+/// The body of a job's progress row.
+pub async fn load(rows: &dyn Rows, job: &str) -> Result<Option<Bytes>, ReadError> {
+    let (from, to) = (Bytes::copy_from_slice(job.as_bytes()), Some(after(job.as_bytes())));
+    Ok(Range { partition: PROGRESS, from, to }.all(rows).await?.pop().map(|row| row.value))
+}
+
+/// The write of a job's progress row, with a timestamp from its lease.
+#[must_use]
+pub fn store(job: &str, value: Bytes, timestamp: i64) -> Mutation {
+    let clustering = Bytes::copy_from_slice(job.as_bytes());
+    Mutation::Put { table: Table::Statistics, partition: PROGRESS, clustering, value, timestamp }
+}
+
+/// A second look at what the backfill read while some owner may not have written change rows yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Recheck {
+    /// From this time on, every owner writes them.
+    pub due: Time,
+    /// No journal that was still open then started before this time.
+    pub from: Time,
+}
+
+/// Everything that the maintenance task needs to continue on another node. It is the last write of a pass.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Progress {
+    /// The timestamp of the pass that wrote it.
+    pub stamp: i64,
+    pub cursor: FeedCursor,
+    pub as_of: Time,
+    /// The first day that the nightly work has not started on.
+    pub next_night: Day,
+    pub recheck: Option<Recheck>,
+    /// The backfill, rebuild or nightly work that is under way.
+    pub walk: Option<Walk>,
+}
+
+impl Progress {
+    /// `None` also if the row cannot be decoded: the task then starts again with a backfill.
+    pub async fn read(rows: &dyn Rows) -> Result<Option<Self>, ReadError> {
+        Ok(load(rows, JOB).await?.and_then(|value| Self::decode(&value).ok()))
+    }
+
+    pub fn purpose(&self) -> Option<Purpose> {
+        self.walk.as_ref().map(|walk| walk.purpose)
+    }
+
+    pub fn mutation(&self) -> Mutation {
+        let mut value = vec![VERSION];
+        let Recheck { due, from } = self.recheck.unwrap_or(Recheck { due: Time(0), from: Time(0) });
+        for number in [self.stamp.cast_unsigned(), self.as_of.0, self.next_night.0.into(), due.0, from.0] {
+            put_integer(&mut value, number);
+        }
+        put_bytes(&mut value, &self.cursor.to_bytes());
+        put_bytes(&mut value, &self.walk.as_ref().map(Walk::encode).unwrap_or_default());
+        store(JOB, value.into(), self.stamp)
+    }
+
+    fn decode(value: &[u8]) -> Result<Self, DecodeError> {
+        let mut row = Reader::versioned(value, VERSION)?;
+        let (stamp, as_of) = (row.integer()?.cast_signed(), Time(row.integer()?));
+        let next_night = Day(small(&mut row)?);
+        let recheck = Recheck { due: Time(row.integer()?), from: Time(row.integer()?) };
+        let cursor =
+            FeedCursor::from_bytes(row.bytes()?).map_err(|_| DecodeError("the cursor is damaged"))?;
+        let walk = Some(row.bytes()?).filter(|walk| !walk.is_empty()).map(Walk::decode).transpose()?;
+        Ok(Self {
+            stamp,
+            cursor,
+            as_of,
+            next_night,
+            recheck: (recheck.due > Time(0)).then_some(recheck),
+            walk,
+        })
+    }
+}

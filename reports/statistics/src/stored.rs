@@ -1,0 +1,105 @@
+//! The summary row: a journal's totals, and what they were derived from. Its partition key is `s` and the
+//! journal.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use holdfast_core::shard::api::background::SourceError;
+use holdfast_core::store::changes::ChangeState;
+use holdfast_core::store::journal::keys;
+use holdfast_core::store::rows::{Mutation, Rows, Table};
+use holdfast_core::types::{JournalId, Seq, Time};
+use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
+use holdfast_reports::{Day, Quarter};
+
+use crate::aggregate::Summary;
+use crate::rows::Range;
+
+const VERSION: u8 = 1;
+
+/// It is stored only after all interval rows that it lists.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StoredSummary {
+    pub summary: Summary,
+    /// The last event that is counted.
+    pub seq: Seq,
+    /// `Open`, `Archived` or `Erased`.
+    pub state: ChangeState,
+    /// The version of the metrics' definitions.
+    pub definition: u32,
+    /// The configuration version that supplied what the journal's own version lacks.
+    pub config: u64,
+    /// The time up to which an agent's open day is counted; 0 for a conversation.
+    pub until: Time,
+    /// The write timestamp.
+    pub stamp: i64,
+    /// The hash of each interval row that is not empty.
+    pub hashes: BTreeMap<Quarter, u64>,
+}
+
+impl StoredSummary {
+    /// The write of this row.
+    #[must_use]
+    pub fn mutation(&self, journal: &JournalId) -> Mutation {
+        let mut value = vec![VERSION, self.state.code()];
+        let (definition, count) = (self.definition.into(), self.hashes.len() as u64);
+        for number in [self.seq.0, definition, self.config, self.until.0, self.stamp.cast_unsigned(), count] {
+            put_integer(&mut value, number);
+        }
+        for (quarter, hash) in &self.hashes {
+            put_integer(&mut value, quarter.0.into());
+            put_integer(&mut value, *hash);
+        }
+        put_bytes(&mut value, &self.summary.encode());
+        Mutation::Put {
+            table: Table::Statistics,
+            partition: partition(journal),
+            clustering: Bytes::new(),
+            value: value.into(),
+            timestamp: self.stamp,
+        }
+    }
+
+    fn decode(value: &[u8]) -> Result<Self, DecodeError> {
+        let mut row = Reader::versioned(value, VERSION)?;
+        let state = ChangeState::from_code(row.byte()?).ok_or(DecodeError("unknown journal state"))?;
+        let (seq, definition, config) = (Seq(row.integer()?), small(&mut row)?, row.integer()?);
+        let (until, stamp) = (Time(row.integer()?), row.integer()?.cast_signed());
+        let mut hashes = BTreeMap::new();
+        for _ in 0..row.integer()? {
+            hashes.insert(Quarter(small(&mut row)?), row.integer()?);
+        }
+        let summary =
+            Summary::decode(row.bytes()?).map_err(|_| DecodeError("a summary's totals are damaged"))?;
+        Ok(Self { summary, seq, state, definition, config, until, stamp, hashes })
+    }
+
+    /// The day of the first interval row.
+    pub(crate) fn first_day(&self) -> Option<Day> {
+        self.hashes.first_key_value().map(|(quarter, _)| quarter.day())
+    }
+}
+
+/// A journal's summary; `None` until the maintenance task has processed the journal.
+pub async fn read_summary(
+    rows: &dyn Rows,
+    journal: &JournalId,
+) -> Result<Option<StoredSummary>, SourceError> {
+    let row = Range { partition: partition(journal), from: Bytes::new(), to: None }.all(rows).await?.pop();
+    let decoded = row.map(|row| StoredSummary::decode(&row.value)).transpose();
+    decoded.map_err(|error| SourceError::Unreadable(error.to_string()))
+}
+
+fn partition(journal: &JournalId) -> Bytes {
+    [&b"s"[..], &keys::journal(journal)].concat().into()
+}
+
+/// The hash of an encoded interval row.
+pub(crate) fn hash(row: &[u8]) -> u64 {
+    xxhash_rust::xxh3::xxh3_64(row)
+}
+
+/// Reads an integer that has at most 32 bits.
+pub(crate) fn small(row: &mut Reader<'_>) -> Result<u32, DecodeError> {
+    u32::try_from(row.integer()?).map_err(|_| DecodeError("an integer is out of range"))
+}
