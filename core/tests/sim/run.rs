@@ -14,6 +14,7 @@ use crate::cluster::faults::Faults;
 use crate::cluster::{Cluster, SHARDS};
 use crate::met::Met;
 use crate::oracle::Oracle;
+use crate::oracle::feed::Consumer;
 use crate::people::customer::Manner;
 use crate::people::words::{self, AGENTS};
 use crate::people::{Ground, agent, customer};
@@ -36,6 +37,9 @@ const ENDS: u64 = 1_500;
 const HANDS: u64 = 16;
 const HAND: u64 = 10;
 
+/// Seconds within which a consumer must have read the feed twice, allowing for clocks that are ahead.
+const FEED_READ: u64 = 200;
+
 /// What came of a seed.
 #[derive(Clone, Debug)]
 pub struct Outcome {
@@ -55,6 +59,7 @@ struct Stage {
     oracle: Oracle,
     cluster: Cluster,
     ground: Ground,
+    consumer: Consumer,
     /// Customers who have not said everything.
     talking: Arc<AtomicU64>,
     broken: Arc<AtomicBool>,
@@ -82,7 +87,8 @@ pub fn play(seed: u64, breaks: Breaks) -> Outcome {
         over: Arc::default(),
     };
     let (talking, broken) = (Arc::new(AtomicU64::new(SESSIONS.0 + SESSIONS.1)), Arc::default());
-    let stage = Stage { world, oracle, cluster, ground, talking, broken };
+    let consumer = Consumer::start(&cluster, &oracle);
+    let stage = Stage { world, oracle, cluster, ground, consumer, talking, broken };
     stage.talk();
     stage.rage((&chance, breaks), names);
     stage.heal();
@@ -176,6 +182,7 @@ impl Stage {
             open = self.oracle.waits_for(self.cluster.store());
             if open.is_empty() {
                 self.forget();
+                self.await_consumer();
                 return self.oracle.audit(self.cluster.store());
             }
         }
@@ -200,6 +207,14 @@ impl Stage {
             self.comes_true(|| self.oracle.remembers(store).is_empty());
         }
         self.oracle.hangs(self.oracle.remembers(store));
+    }
+
+    /// The feed's consumer has processed every record.
+    fn await_consumer(&self) {
+        let missed = || self.consumer.missed(self.cluster.store());
+        if !(0..FEED_READ / HAND).any(|_| self.comes_true(|| missed().is_empty())) {
+            self.oracle.hangs(missed());
+        }
     }
 
     /// Whether something is so within some seconds.

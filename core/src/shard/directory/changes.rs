@@ -11,8 +11,9 @@ use crate::contact::{
     Applied, Change, ChangeRequest, Contact, ContactError, Edit, EntryId, Identifier, Item, NewItem, Note,
     Profile, Written, edit, limits, merge,
 };
+use crate::store::changes::{self, ChangeState, Subject};
 use crate::store::contacts::rows;
-use crate::types::ContactId;
+use crate::types::{ContactId, Seq};
 
 impl Directory {
     pub(super) async fn change(&self, request: &ChangeRequest) -> Attempt<Written> {
@@ -190,6 +191,9 @@ impl Directory {
         for mutation in rows::put_item(&item, self.next_stamp(0)?) {
             self.write(vec![mutation]).await;
         }
+        let (subject, state) = (Subject::Item(id), ChangeState::Item);
+        let change = changes::Change { at: item.at, subject, seq: Seq(0), state, unit: item.unit };
+        changes::announce(&*self.services.rows, &*self.services.runtime, change).await;
         let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
         let created = decision.is_some_and(|decision| decision.created);
         Ok(Written { created, entry: Some(id), ..Written::of(&contact) })

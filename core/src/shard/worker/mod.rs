@@ -137,6 +137,8 @@ enum Completion {
     ChannelSearch(Box<requests::channel::ChannelSearch>),
     /// The record's head is stored as of this event.
     Projected(Key, Seq),
+    /// The write of a change row ended; with its seq if it was confirmed in time.
+    ChangeRow(JournalId, Option<Seq>),
     Nothing,
 }
 
@@ -414,9 +416,8 @@ impl Worker {
             Completion::Identified(key, result) => self.on_identified(journals, key, result),
             Completion::ChannelSearch(search) => self.on_channel_search(journals, *search),
             Completion::IdSearch(search) => self.on_id_search(journals, search),
-            Completion::Projected(key, written) => {
-                journals.get_open(&key).into_iter().for_each(|journal| journal.projection.stored(written));
-            }
+            Completion::Projected(key, written) => self.on_projected(journals, &key, written),
+            Completion::ChangeRow(id, confirmed) => self.on_change_row(journals, &id, confirmed),
             Completion::Nothing => {}
         }
     }

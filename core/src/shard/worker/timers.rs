@@ -74,6 +74,7 @@ impl Worker {
         }
         self.effects(journal);
         self.release_held(journal);
+        self.write_due_change_row(journal);
         self.after_change(journal);
     }
 
@@ -84,6 +85,7 @@ impl Worker {
     /// Call after every change: starts unloading an idle journal, and sets its timer.
     pub(super) fn after_change(&mut self, journal: &mut OpenJournal) {
         self.unload_if_idle(journal);
+        self.plan_change_row(journal);
         self.schedule(journal);
     }
 
@@ -94,6 +96,7 @@ impl Worker {
             self.next_resend(journal),
             self.unload_at(journal),
             journal.deliveries.wake_at(),
+            journal.feed.due(),
         ];
         let Some(at) = candidates.into_iter().flatten().min() else { return };
         // An overdue deadline is waiting for room or for a write, so retry soon but not immediately.

@@ -13,13 +13,15 @@ mod lists;
 mod reader;
 mod row;
 mod scan;
+#[cfg(test)]
+mod tests;
 mod write;
 
 pub use lists::{List, ListWalk, Listed, list_item};
 pub use reader::{FeedBatch, FeedCursor, FeedReader};
 pub use row::{Change, ChangeState, Subject};
 pub use scan::{ExpiryError, FeedScan, delete_expired};
-pub use write::announce;
+pub use write::{announce, try_announce};
 
 /// The storage level from which change rows are written.
 pub const LEVEL: u32 = 3;

@@ -7,22 +7,19 @@ use crate::limits;
 use crate::runtime::Runtime;
 use crate::store::rows::{Batch, Rows};
 
-/// Stores the change with the current time, and returns once the store has confirmed a row within [`TIMELY`]
-/// of that row's time. Consumers may already have passed an older row, so it is replaced by a new one.
-pub async fn announce(rows: &dyn Rows, runtime: &dyn Runtime, mut change: Change) {
+/// Writes the change once, with the current time. Returns whether the store confirmed the row within
+/// [`TIMELY`]; otherwise consumers may already have passed its time, and the caller must write another.
+pub async fn try_announce(rows: &dyn Rows, runtime: &dyn Runtime, change: Change) -> bool {
+    let change = Change { at: runtime.now(), ..change };
+    let is_stored = rows.write(Batch { mutations: vec![change.put()] }).await.is_ok();
+    is_stored && runtime.now().0.abs_diff(change.at.0) <= TIMELY
+}
+
+/// Writes the change until a row is confirmed in time.
+pub async fn announce(rows: &dyn Rows, runtime: &dyn Runtime, change: Change) {
     let mut backoff = limits::REWRITE_AFTER;
-    change.at = runtime.now();
-    loop {
-        let is_stored = rows.write(Batch { mutations: vec![change.put()] }).await.is_ok();
-        if !is_stored {
-            runtime.sleep(Duration::from_millis(backoff)).await;
-            backoff = (backoff * 2).min(limits::REWRITE_MAX);
-        }
-        let now = runtime.now();
-        if now.0.abs_diff(change.at.0) > TIMELY {
-            change.at = now;
-        } else if is_stored {
-            return;
-        }
+    while !try_announce(rows, runtime, change.clone()).await {
+        runtime.sleep(Duration::from_millis(backoff)).await;
+        backoff = (backoff * 2).min(limits::REWRITE_MAX);
     }
 }

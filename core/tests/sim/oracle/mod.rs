@@ -13,10 +13,12 @@
 //! | `capacity` | P9: capacity is a promise |
 //! | `replay` | P10: replay is truth |
 //! | `bounds` | P11: everything is bounded |
+//! | `feed` | A consumer of the change feed misses no journal |
 
 mod bounds;
 mod capacity;
 mod durable;
+pub mod feed;
 mod ghosts;
 pub mod nobody;
 mod once;

@@ -9,6 +9,7 @@ use crate::contact::{
     Change, ContactError, ContactTags, Conversation, Edit, Identifier, Identify, NewItem, Written,
 };
 use crate::shard::tests::life::{live, session};
+use crate::store::changes::{FeedScan, List, ListWalk, Subject};
 use crate::store::contacts::HistoryQuery;
 use crate::types::{AgentId, ContactId, Seq, Time};
 
@@ -207,6 +208,12 @@ fn items_of_several_years_and_units_share_the_history() {
         let query = HistoryQuery { units: vec![UNIT.into()], limit: 9, cursor: None, items: false };
         let page = owner.node.router.contacts().history(&owner.contact(first.contact).await, &query).await;
         assert_eq!(page.unwrap().entries.len(), 1);
+
+        let (rows, now) = (&*owner.node.store, owner.clock.runtime().now());
+        let listed = ListWalk::all(List::Items, now).next(rows, 9).await.unwrap();
+        assert_eq!((listed.len(), &listed[0].subject), (4, &Subject::Item(first.entry.unwrap())));
+        let changes = FeedScan::new(now.moved(-600_000), now.plus(1)).next(rows, 99).await.unwrap();
+        assert!(listed.iter().all(|item| changes.iter().any(|change| change.subject == item.subject)));
     });
 }
 

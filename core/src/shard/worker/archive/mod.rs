@@ -1,10 +1,12 @@
 //! Rule 16: archives a finished journal. The record is stored with part 0 last, then the journal is deleted,
 //! and its active-list row last of all, so that the next owner completes the work if this one fails.
 
+mod feed;
 mod projection;
 
 use std::sync::Arc;
 
+pub(super) use feed::FeedStatus;
 pub(super) use projection::Projection;
 
 use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
@@ -15,6 +17,7 @@ use crate::runtime::{Runtime, oneshot};
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::shard::api::RequestError;
 use crate::shard::api::messages::{Reply, ToAgent};
+use crate::store::changes::{self, Change, ChangeState};
 use crate::store::codec;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::record::{Parts, RecordHead, delete_journal};
@@ -32,6 +35,14 @@ enum Record {
     Found(Box<RecordHead>),
 }
 
+/// The rows by which readers find the record. They are stored before the journal is deleted.
+#[derive(Default)]
+struct Listing {
+    /// Its final head, and its entries in record lists.
+    rows: Vec<Mutation>,
+    change: Option<Change>,
+}
+
 /// Archives one journal, independently of the worker.
 struct Archiver {
     rows: Arc<dyn Rows>,
@@ -40,8 +51,7 @@ struct Archiver {
     chain: Chain,
     last: Seq,
     record: Record,
-    /// The record's final entry in record lists.
-    index_rows: Vec<Mutation>,
+    listing: Listing,
     /// The deletes of its active-list rows. They go last, because an owner that finds it listed completes the
     /// work.
     unlists: Vec<Mutation>,
@@ -53,14 +63,11 @@ impl Worker {
         if !journal.window.is_still() || !journal.due.is_empty() || !journal.stage.advance(Trigger::Archive) {
             return;
         }
-        let (record, index_rows) = (Record::New(journal.machine.encode()), self.head_rows(journal));
-        self.start_archiver(
-            journal.id.clone(),
-            journal.chain.clone(),
-            journal.window.last(),
-            record,
-            index_rows,
-        );
+        let (record, last) = (Record::New(journal.machine.encode()), journal.window.last());
+        let unit = journal.session().map_or("", |session| session.unit());
+        let change = self.change(&journal.id, (last, ChangeState::Archived), unit);
+        let listing = Listing { rows: self.head_rows(journal), change };
+        self.start_archiver(journal.id.clone(), journal.chain.clone(), last, record, listing);
     }
 
     /// The journal has a record: serves the waiting inputs from it, and completes the archiving.
@@ -77,8 +84,12 @@ impl Worker {
         self.forget_wakeups(&id, None);
         // An owner that finds a record for a listed journal unlists it in its own epoch, even if a request
         // opened it.
-        if remove || waiting.is_empty() || !self.listing.unended_rows(&id).is_empty() {
+        if remove || !self.listing.unended_rows(&id).is_empty() {
             self.finish_archiving(id.clone(), &head);
+        } else if waiting.is_empty() {
+            // Its journal is deleted, so its head and change row are stored.
+            let record = Record::Found(Box::new(head.clone()));
+            self.start_archiver(id.clone(), Vec::new(), head.last, record, Listing::default());
         }
         match codec::decode_session(&head.state) {
             Ok(session) if matches!(id, JournalId::Session(_)) => {
@@ -96,23 +107,25 @@ impl Worker {
         }
     }
 
-    /// Completes the archiving of a journal whose record a previous owner stored.
+    /// Completes the archiving of a journal whose record a previous owner stored. That owner may have failed
+    /// before it wrote the final head and change row, so they are derived from the record.
     pub(super) fn finish_archiving(&mut self, id: JournalId, head: &RecordHead) {
-        self.start_archiver(id, Vec::new(), head.last, Record::Found(Box::new(head.clone())), Vec::new());
+        let session = match id {
+            JournalId::Session(_) => codec::decode_session(&head.state).ok(),
+            JournalId::Agent(..) => None,
+        };
+        let unit = session.as_ref().map_or("", |session| session.unit());
+        let change = self.change(&id, (head.last, ChangeState::Archived), unit);
+        let rows = session.map(|session| self.record_rows(session.head())).unwrap_or_default();
+        let record = Record::Found(Box::new(head.clone()));
+        self.start_archiver(id, Vec::new(), head.last, record, Listing { rows, change });
     }
 
-    fn start_archiver(
-        &mut self,
-        id: JournalId,
-        chain: Chain,
-        last: Seq,
-        record: Record,
-        index_rows: Vec<Mutation>,
-    ) {
+    fn start_archiver(&mut self, id: JournalId, chain: Chain, last: Seq, record: Record, listing: Listing) {
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
         let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
-        let archiver = Archiver { rows, runtime, id: id.clone(), chain, last, record, index_rows, unlists };
+        let archiver = Archiver { rows, runtime, id: id.clone(), chain, last, record, listing, unlists };
         self.wait(async move {
             archiver.run().await;
             Completion::Archived(id)
@@ -225,7 +238,10 @@ impl Archiver {
             Record::Found(head) => (**head).clone(),
         };
         self.store(vec![head.put(&self.id)]).await;
-        self.store(self.index_rows.clone()).await;
+        self.store(self.listing.rows.clone()).await;
+        if let Some(change) = &self.listing.change {
+            changes::announce(&*self.rows, &*self.runtime, change.clone()).await;
+        }
         let (segments, heads) = delete_journal(&self.id, self.last);
         for segment in segments {
             self.store(vec![segment]).await;

@@ -3,10 +3,11 @@
 
 use futures_util::future::OptionFuture;
 
+use crate::session::Head;
 use crate::shard::history::records::{index_names, month, undelivered_rows};
 use crate::shard::history::workbins;
-use crate::shard::worker::journal::{Item, OpenJournal};
-use crate::shard::worker::{Completion, Worker};
+use crate::shard::worker::journal::{Item, Journals, OpenJournal};
+use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::codec::encode_head;
 use crate::store::journal::Epoch;
 use crate::store::journal::adopt::Adopted;
@@ -70,22 +71,34 @@ impl Projection {
 impl Worker {
     /// The record's head, index rows and workbin row for the published state.
     pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
-        let JournalId::Session(_) = journal.id else { return Vec::new() };
         let Some(session) = journal.session() else { return Vec::new() };
-        let mut head = session.head();
+        let mut rows = self.record_rows(session.head());
+        let entry = workbin_entry(journal);
+        rows.extend(workbins::rows(session.id(), journal.projection.entry.as_deref(), entry.as_ref()));
+        journal.projection.write(journal.window.published(), entry);
+        rows
+    }
+
+    /// A record's head and index rows.
+    pub(super) fn record_rows(&self, mut head: Head) -> Vec<Mutation> {
+        let id = JournalId::Session(head.id);
         head.last_agent.take_if(|_| self.center.level < crate::contact::LEVEL);
         let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
-        let mut rows = vec![record::put_head(&journal.id, encode_head(&head), stamp)];
+        let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
         let is_hashed = self.shared.centers.current().level >= crate::contact::LEVEL;
         for name in index_names(&head, is_hashed.then_some(&self.shared.hasher)) {
-            rows.push(record::index(&name, &month, head.started, &journal.id, 1));
+            rows.push(record::index(&name, &month, head.started, &id, 1));
         }
         rows.extend(undelivered_rows(&head));
-        let entry = workbin_entry(journal);
-        rows.extend(workbins::rows(head.id, journal.projection.entry.as_deref(), entry.as_ref()));
-        journal.projection.write(journal.window.published(), entry);
         rows
+    }
+
+    /// The head is stored as of this event. The change row follows it, so that consumers find that head.
+    pub(crate) fn on_projected(&mut self, journals: &mut Journals, key: &Key, written: Seq) {
+        let Some(journal) = journals.get_open(key) else { return };
+        journal.projection.stored(written);
+        self.write_change_row(journal);
     }
 
     /// Writes the head and index rows if their content has changed and all events are published.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{Archiver, Record};
+use super::{Archiver, Listing, Record};
 use crate::runtime::Real;
 use crate::store::journal::record::{RecordHead, delete_journal};
 use crate::store::journal::{Epoch, lists};
@@ -77,7 +77,7 @@ async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
         chain: vec![(Epoch::new(1, 1), Seq(3))],
         last: Seq(3),
         record,
-        index_rows: Vec::new(),
+        listing: Listing::default(),
         unlists: vec![lists::unlist(0, &ID, place, 2)],
     };
     archiver.run().await;

@@ -58,6 +58,10 @@ impl Worker {
             // may write its checkpoint and wake-up.
             return self.ensure_claimed(journal);
         }
+        if self.is_unannounced(journal) {
+            // No later owner would write the row for a journal that is not listed.
+            return self.write_change_row(journal);
+        }
         let retry = journal.deliveries.wake_at().map(|at| at.moved(self.clock_offset));
         let wake = wake.map(|at| at.moved(journal.clock_offset)).into_iter().chain(retry).min();
         let Some(wake) = self.wake_row_time(wake) else { return };

@@ -20,7 +20,7 @@ use crate::session::{OutboundId, Presence, Reader, Session};
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
 use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::shard::worker::Key;
-use crate::shard::worker::archive::Projection;
+use crate::shard::worker::archive::{FeedStatus, Projection};
 use crate::shard::worker::effects::delivery::Deliveries;
 use crate::shard::worker::effects::routing::Registrations;
 use crate::shard::worker::read::Originals;
@@ -237,6 +237,7 @@ pub struct OpenJournal {
     pub clock_offset: i64,
     /// How current the stored head of its record is.
     pub projection: Projection,
+    pub feed: FeedStatus,
     /// Counts it in the metrics, and records whether it is quarantined.
     pub gauge: OpenGauge,
     /// Whether old rows are being searched for a message id. No later input is decided until that ends.
@@ -294,6 +295,7 @@ impl OpenJournal {
             used,
             clock_offset,
             projection: Projection::default(),
+            feed: FeedStatus::default(),
             gauge: OpenGauge::new(),
             searching: false,
             stage: Stage::Active,

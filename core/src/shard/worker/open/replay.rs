@@ -29,6 +29,7 @@ impl Worker {
             Err(_) => self.quarantine(&mut journal, &"the state machine panicked on replay"),
         }
         journal.projection = Projection::adopted(&journal, &adopted, self.epoch);
+        journal.feed = self.adopted_feed_status(&journal);
         journal.chain = adopted.chain.clone();
         // The previous owner may have failed before it withdrew this journal from the matchmaker.
         journal.announced = match &journal.machine {

@@ -1,0 +1,184 @@
+//! The owner's rows in the change feed.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::FutureExt as _;
+
+use super::slow::{Oddities, Step, next_owner};
+use super::{one_lives_one_ended, row, sessions};
+use crate::agent::event::AgentAct;
+use crate::limits;
+use crate::runtime::Real;
+use crate::session::RecordState;
+use crate::shard::api::{Mailbox, RecordQuery};
+use crate::shard::history::records::month;
+use crate::shard::tests::life::{Clock, Node, accepted, auditor, center, customer, live};
+use crate::shard::tests::list::{listed, pass_through, until};
+use crate::store::changes::{self, Change, ChangeState, FeedScan, Subject};
+use crate::store::journal::{keys, record};
+use crate::store::reading;
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::{Options, open_at};
+use crate::store::rows::{Mutation, Rows as _, Table};
+use crate::types::{AgentId, JournalId, MessageId, Seq, SessionId, Time};
+
+const QUARTER: u64 = 900_000;
+
+/// A clock at the start of a quarter hour, and that quarter hour's partition of the feed.
+fn aligned_clock() -> (Arc<Clock>, Bytes) {
+    let clock = Clock::new();
+    let now = clock.runtime().now().0;
+    clock.set((QUARTER - now % QUARTER).cast_signed());
+    (clock, Bytes::copy_from_slice(&(now / QUARTER + 1).to_be_bytes()))
+}
+
+/// A journal's rows, oldest first.
+async fn rows_of(node: &Node, id: &JournalId) -> Vec<Change> {
+    let now = node.router.journals().runtime().now();
+    let mut scan = FeedScan::new(now.moved(-3_600_000), now.plus(1));
+    let mut rows = scan.next(&*node.store, 1_000).await.unwrap();
+    assert!(scan.is_finished());
+    rows.retain(|change| change.subject == Subject::Journal(id.clone()));
+    rows
+}
+
+/// Advances the clock in steps of 100 ms until the condition holds.
+async fn advance_until(clock: &Clock, most: u64, mut holds: impl AsyncFnMut() -> bool) {
+    for _ in 0..most / 100 {
+        if holds().await {
+            return;
+        }
+        clock.advance(100);
+        Real::start().sleep(Duration::from_millis(1)).await;
+    }
+    panic!("the condition does not hold after {most} ms");
+}
+
+async fn become_dormant(node: &Node, clock: &Clock, id: SessionId) {
+    clock.advance(limits::DORMANT_AFTER);
+    advance_until(clock, 60_000, async || !listed((node, 0)).await.1.contains(&id)).await;
+}
+
+#[test]
+fn the_next_owner_writes_the_head_lists_and_change_row_of_a_half_archived_record() {
+    let ((clock, quarter), disk) = (aligned_clock(), Disk::new());
+    let all = record::index_partition("all", &month(clock.runtime().now()));
+    let [lives, ended] = one_lives_one_ended(&clock, &disk, |id| {
+        let lost = [
+            (Table::RecordHeads, keys::journal(id).into()),
+            (Table::RecordIndex, all.clone()),
+            (Table::Changes, quarter.clone()),
+        ];
+        let deletes = lost.map(|(table, partition)| Mutation::DeletePartition { table, partition });
+        deletes.into_iter().chain([row(0, id)]).collect()
+    });
+    live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        until((&node, 0), |_, ids| ids.iter().eq([&lives])).await;
+        let query = RecordQuery { limit: 10, ..RecordQuery::default() };
+        let page = node.router.records(auditor(), query).await.unwrap();
+        let (_, head) = page.heads.iter().find(|(id, _)| *id == ended).expect("the record is listed");
+        assert_eq!(head.state, RecordState::Closed);
+        let rows = rows_of(&node, &JournalId::Session(ended)).await;
+        let last = rows.last().expect("the record is announced");
+        assert_eq!((last.seq, last.state, last.unit.as_str()), (head.seq, ChangeState::Archived, "demo"));
+    });
+}
+
+#[test]
+fn a_session_stays_listed_until_a_row_covers_it_and_loading_it_writes_no_further_row() {
+    let ((clock, quarter), disk, [session]) = (aligned_clock(), Disk::new(), sessions(0));
+    let id = JournalId::Session(session);
+    let before = live(async {
+        let fails = (1..=3).map(|nth| (Step::Wrote(Table::Changes, quarter.clone()), nth)).collect();
+        let (node, _) = next_owner((&clock, &disk), Oddities { fails, ..Oddities::default() }).await;
+        node.router.apply_center(0, center()).await.unwrap();
+        accepted(&node.create(session).await);
+        accepted(&node.say(&customer(), session, ("m1", None, "hello")).await);
+        clock.advance(limits::DORMANT_AFTER);
+        become_dormant(&node, &clock, session).await;
+        let checkpoint = reading::heads(&*node.store, &id).await.unwrap().checkpoint.unwrap();
+        let rows = rows_of(&node, &id).await;
+        assert_eq!(rows.last().map(|row| (row.seq, row.state)), Some((checkpoint.seq, ChangeState::Open)));
+        rows
+    });
+    disk.kill();
+    live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        // A duplicate makes the new owner claim and list the journal, but adds no event.
+        assert!(accepted(&node.say(&customer(), session, ("m1", None, "hello")).await).1);
+        become_dormant(&node, &clock, session).await;
+        let rows = rows_of(&node, &id).await;
+        assert_eq!(rows[..before.len()], before);
+        assert_eq!(rows.iter().map(|row| row.seq).collect::<BTreeSet<_>>().len(), rows.len(), "{rows:?}");
+    });
+}
+
+#[test]
+fn busy_sessions_and_open_days_are_announced_within_five_minutes_also_by_the_next_owner() {
+    let (clock, disk, [session]) = (Clock::new(), Disk::new(), sessions(0));
+    let (ann, id) = (AgentId("ann".into()), JournalId::Session(session));
+    let day = JournalId::Agent(ann.clone(), 1);
+    let said = live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        let sign_in = AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] };
+        node.router.ask_agent(ann.clone(), MessageId("in".into()), sign_in).await.unwrap();
+        accepted(&node.create(session).await);
+        accepted(&node.say(&customer(), session, ("m1", None, "hello")).await).0
+    });
+    disk.kill();
+    live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        let (mailbox, _deliveries) = Mailbox::open(1_000);
+        node.router.attach(customer(), session, Seq(said), mailbox.clone()).await.unwrap();
+        node.router.attach_agent(ann.clone(), "d".into(), mailbox).await.unwrap();
+        for count in 1..=2 {
+            clock.advance(300_000);
+            advance_until(&clock, 30_000, async || rows_of(&node, &day).await.len() >= count).await;
+            let is_covered = async || rows_of(&node, &id).await.iter().any(|row| row.seq >= Seq(said));
+            advance_until(&clock, 30_000, is_covered).await;
+        }
+        assert!(rows_of(&node, &day).await.iter().all(|row| row.state == ChangeState::Open));
+    });
+}
+
+#[test]
+fn a_row_that_is_confirmed_late_is_followed_by_a_new_one() {
+    let ((clock, quarter), disk) = (aligned_clock(), Disk::new());
+    let (id, signal) = (JournalId::Session(SessionId([1; 16])), Bytes::from_static(b"signal"));
+    live(async {
+        let order = vec![(
+            (Step::Wrote(Table::Changes, quarter), 1),
+            (Step::Reads(Table::Config, signal.clone()), 1),
+        )];
+        let (node, _) = next_owner((&clock, &disk), Oddities { order, ..Oddities::default() }).await;
+        let (rows, runtime) = (node.router.journals().rows(), clock.runtime());
+        let (subject, state) = (Subject::Journal(id.clone()), ChangeState::Archived);
+        let change = Change { at: Time(0), subject, seq: Seq(3), state, unit: "demo".into() };
+        let mut write = Box::pin(changes::announce(&*rows, &*runtime, change));
+        assert_eq!((&mut write).now_or_never(), None);
+        clock.advance(changes::TIMELY + 1);
+        reading::partition(&*rows, Table::Config, signal, Bytes::new()).await.unwrap();
+        write.await;
+        let [late, timely] = &rows_of(&node, &id).await[..] else { panic!("two rows are expected") };
+        assert!(timely.at.since(late.at) > changes::TIMELY);
+    });
+}
+
+#[test]
+fn no_row_is_written_below_level_3() {
+    live(async {
+        let options = Options { reserve_bytes: 0, die: Arc::new(|_| ()), ..Options::new("unused") };
+        let store = open_at(Box::new(Disk::new()), options).unwrap();
+        let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
+        store.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
+        let (node, [session]) = (Node::on(store, &Clock::new()).await.unwrap(), sessions(0));
+        assert_eq!(node.router.center().level, 1);
+        pass_through(&node, &[session]).await;
+        until((&node, 0), |_, ids| ids.is_empty()).await;
+        assert_eq!(rows_of(&node, &JournalId::Session(session)).await, []);
+    });
+}

@@ -1,0 +1,148 @@
+//! Announces a journal's published events in the change feed. This never delays messages, but a journal
+//! leaves the active list only after a row covers its last event.
+
+use crate::shard::worker::journal::{Journals, Machine, OpenJournal, Stage};
+use crate::shard::worker::{Completion, Key, Worker};
+use crate::store::changes::{self, Change, ChangeState, Subject};
+use crate::types::{JournalId, Seq, Time};
+
+/// The most milliseconds for which an event stays unannounced, and between two rows of an agent's open day.
+const ANNOUNCE_WITHIN: u64 = 300_000;
+
+/// The most milliseconds before another attempt.
+const RETRY_WITHIN: u64 = 5_000;
+
+/// How current a journal's rows in the change feed are.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct FeedStatus {
+    /// A row up to this event was confirmed in time.
+    covered: Seq,
+    next: NextRow,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum NextRow {
+    #[default]
+    Unneeded,
+    /// It is written at this time, or earlier with a head.
+    Planned(Time),
+    /// It is written at this time and no earlier.
+    Retry(Time),
+    /// It is in flight. Another follows at once if a head was written in the meantime.
+    Writing { is_outdated: bool },
+}
+
+impl FeedStatus {
+    /// When the next row is written.
+    pub const fn due(&self) -> Option<Time> {
+        match self.next {
+            NextRow::Planned(at) | NextRow::Retry(at) => Some(at),
+            NextRow::Unneeded | NextRow::Writing { .. } => None,
+        }
+    }
+}
+
+impl Worker {
+    /// The status of a replayed journal. One that is not on the active list was announced before it became
+    /// dormant, so loading it writes no row.
+    pub(crate) fn adopted_feed_status(&self, journal: &OpenJournal) -> FeedStatus {
+        let was_dormant = self.is_listed && self.listing.places(&journal.id).is_empty();
+        let covered = if was_dormant { journal.window.published() } else { Seq(0) };
+        FeedStatus { covered, next: NextRow::Unneeded }
+    }
+
+    /// The change to announce; `None` below the feed's level. The write sets its time.
+    pub(super) fn change(
+        &self,
+        id: &JournalId,
+        (seq, state): (Seq, ChangeState),
+        unit: &str,
+    ) -> Option<Change> {
+        (self.center.level >= changes::LEVEL).then(|| Change {
+            at: Time(0),
+            subject: Subject::Journal(id.clone()),
+            seq,
+            state,
+            unit: unit.to_owned(),
+        })
+    }
+
+    /// Whether the journal has events that no row covers, or is an agent's open day, whose time passes.
+    pub(crate) fn is_unannounced(&self, journal: &OpenJournal) -> bool {
+        let is_open_day = matches!(&journal.machine, Machine::Agent(day, _) if day.is_open());
+        self.center.level >= changes::LEVEL
+            && (journal.window.last() > journal.feed.covered || is_open_day)
+            && journal.stage != Stage::Archiving
+            && !journal.gauge.is_quarantined()
+    }
+
+    /// Sets the time of the next row, if one is needed and has none.
+    pub(crate) fn plan_change_row(&self, journal: &mut OpenJournal) {
+        if journal.feed.next == NextRow::Unneeded && self.is_unannounced(journal) {
+            journal.feed.next = NextRow::Planned(self.jittered(ANNOUNCE_WITHIN));
+        }
+    }
+
+    /// Writes the next row if its time has come.
+    pub(crate) fn write_due_change_row(&mut self, journal: &mut OpenJournal) {
+        if journal.feed.due().is_some_and(|at| at <= self.now()) {
+            journal.feed.next = NextRow::Unneeded;
+            self.write_change_row(journal);
+        }
+    }
+
+    /// Announces the published events, unless a row covers them.
+    pub(crate) fn write_change_row(&mut self, journal: &mut OpenJournal) {
+        match &mut journal.feed.next {
+            NextRow::Writing { is_outdated } => return *is_outdated = true,
+            NextRow::Retry(_) => return,
+            NextRow::Unneeded | NextRow::Planned(_) => {}
+        }
+        if !self.is_unannounced(journal) {
+            return;
+        }
+        let seq = journal.window.published();
+        if journal.window.is_behind() {
+            // A former owner may have published more. The claim publishes it here too.
+            self.ensure_claimed(journal);
+            journal.feed.next = NextRow::Retry(self.jittered(RETRY_WITHIN));
+            return;
+        }
+        let session = journal.session();
+        if seq == Seq(0) || (session.is_some() && seq <= journal.feed.covered) {
+            return;
+        }
+        let unit = session.map_or("", |session| session.unit());
+        let Some(change) = self.change(&journal.id, (seq, ChangeState::Open), unit) else { return };
+        journal.feed.next = NextRow::Writing { is_outdated: false };
+        let (id, rows, runtime) = (journal.id.clone(), self.shared.rows.clone(), self.shared.runtime.clone());
+        self.wait(async move {
+            let is_confirmed = changes::try_announce(&*rows, &*runtime, change).await;
+            Completion::ChangeRow(id, is_confirmed.then_some(seq))
+        });
+    }
+
+    /// The write of a row has ended. `confirmed` is its seq if the store confirmed it in time.
+    pub(crate) fn on_change_row(&mut self, journals: &mut Journals, id: &JournalId, confirmed: Option<Seq>) {
+        let Some(journal) = journals.get_open(&Key::of(id)).filter(|journal| journal.id == *id) else {
+            return;
+        };
+        let is_outdated = journal.feed.next == NextRow::Writing { is_outdated: true };
+        match confirmed {
+            Some(seq) => {
+                journal.feed = FeedStatus { covered: journal.feed.covered.max(seq), next: NextRow::Unneeded };
+            }
+            None => journal.feed.next = NextRow::Retry(self.jittered(RETRY_WITHIN)),
+        }
+        if is_outdated {
+            self.write_change_row(journal);
+        }
+        self.after_change(journal);
+    }
+
+    /// A time in the last fifth of `within`, so that the journals of a takeover do not all write at once.
+    fn jittered(&self, within: u64) -> Time {
+        let jitter = self.shared.runtime.random() % u128::from(within / 5);
+        self.now().plus(within - u64::try_from(jitter).unwrap_or(0))
+    }
+}
