@@ -1,13 +1,13 @@
 /** A page that is open during an upgrade receives kinds that its types do not have. */
 
 import { expect, test } from "vitest";
+import { sampleModel } from "../../stories/sample.ts";
 import { describeForCustomer } from "../conversation/index.ts";
 import { rows } from "../conversation/timeline/rows.ts";
 import { describeOnDesk } from "../desk/sheet/describe.ts";
 import { follow, NOTHING } from "../desk/state/facts.ts";
 import { errorText } from "../i18n/index.ts";
 import { authorOf } from "../staff/describe.ts";
-import { sampleModel } from "../stories/sample.ts";
 import { EMPTY_SUMMARY, summarize } from "../watch/monitored/summary.ts";
 import type { ErrorCode, Event, Frame } from "./index.ts";
 

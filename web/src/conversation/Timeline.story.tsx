@@ -1,4 +1,4 @@
-import { GREETING, sampleModel } from "../stories/sample.ts";
+import { GREETING, sampleModel } from "../../stories/sample.ts";
 import { Store } from "../transport/index.ts";
 import { Composer, type ConversationModel, draft, Pending, Timeline, TypingIndicator } from "./index.ts";
 import { describeForStaff, whisperLabel } from "./staff.ts";

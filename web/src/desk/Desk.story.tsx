@@ -1,6 +1,6 @@
+import { GREETING, type Loose } from "../../stories/sample.ts";
 import type { Event } from "../api/index.ts";
 import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
-import { GREETING, type Loose } from "../stories/sample.ts";
 import { clock, Store } from "../transport/index.ts";
 import { KeyList } from "./commands/KeyList.tsx";
 import { Line } from "./list/Line.tsx";

@@ -1,5 +1,5 @@
+import { type Loose, sampleModel } from "../../../stories/sample.ts";
 import type { Content } from "../../api/index.ts";
-import { type Loose, sampleModel } from "../../stories/sample.ts";
 import { Store } from "../../transport/index.ts";
 import { Composer, draft, Pending, Timeline } from "../index.ts";
 

@@ -1,8 +1,8 @@
 /** Conversations for stories and tests: a `ConversationModel` that is fed events directly. */
 
-import type { Event } from "../api/index.ts";
-import { ConversationModel } from "../conversation/index.ts";
-import { Store } from "../transport/index.ts";
+import type { Event } from "../src/api/index.ts";
+import { ConversationModel } from "../src/conversation/index.ts";
+import { Store } from "../src/transport/index.ts";
 
 export type Loose = { type: Event["type"]; [field: string]: unknown };
 

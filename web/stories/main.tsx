@@ -5,14 +5,14 @@
 
 import { signal } from "@preact/signals";
 import { type ComponentType, render } from "preact";
-import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
+import { CUSTOMER_LANGUAGES, setLanguage } from "../src/i18n/index.ts";
 
-import "../ui/index.tsx";
+import "../src/ui/index.tsx";
 import "./stories.css";
 
 type Stories = Record<string, ComponentType>;
 
-const files = import.meta.glob<Stories>("../**/*.story.tsx", { eager: true });
+const files = import.meta.glob<Stories>("../src/**/*.story.tsx", { eager: true });
 const stories = Object.entries(files).map(([path, story]) => ({
   name: path.replace(/^\.\.\/|\.story\.tsx$/g, ""),
   story,
