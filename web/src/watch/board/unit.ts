@@ -17,5 +17,6 @@ export function inUnit(board: Board, unit: string): Board {
     agents: board.agents.filter(({ agent }) => agents.has(agent)),
     waiting: board.waiting.filter(isOurs),
     open: board.open.filter(isOurs),
+    today: board.today && { ...board.today, queues: board.today.queues.filter(({ queue }) => queues.has(queue)) },
   };
 }

@@ -133,6 +133,16 @@ const de: WatchTexts = {
 
   "wall.title": "Lage, an der Wand",
   "wall.everything": "Alle Bereiche",
+  "today.title": "Heute",
+  "today.offered": "Eingereiht",
+  "today.answered": "Angenommen",
+  "today.abandoned": "Abgebrochen",
+  "today.level": "Servicelevel",
+  "today.levelTarget": "Servicelevel, Ziel {target}",
+  "today.missed": "unter dem Ziel",
+  "today.asa": "Annahmezeit",
+  "today.queueOffered": "Heute eingereiht",
+  "today.queueLevel": "Servicelevel heute",
 
   "queues.estimate": "Prognose",
   "people.overdue": "Antwort überfällig",

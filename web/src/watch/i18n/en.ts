@@ -130,6 +130,16 @@ const en = {
 
   "wall.title": "Wallboard",
   "wall.everything": "All units",
+  "today.title": "Today",
+  "today.offered": "Offered",
+  "today.answered": "Answered",
+  "today.abandoned": "Abandoned",
+  "today.level": "Service level",
+  "today.levelTarget": "Service level, target {target}",
+  "today.missed": "below target",
+  "today.asa": "Speed of answer",
+  "today.queueOffered": "Offered today",
+  "today.queueLevel": "Service level today",
 
   "queues.estimate": "Est. wait",
   "people.overdue": "Reply overdue",

@@ -5,7 +5,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import type { Board, QueueRow } from "../../api/index.ts";
+import type { Board, QueueRow, TodayRow } from "../../api/index.ts";
 import { duration } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { choices, learnChoices, queueTitle } from "../../staff/choices.ts";
@@ -18,6 +18,7 @@ import { Tiles } from "../board/Tiles.tsx";
 import { inUnit } from "../board/unit.ts";
 import { tWatch } from "../i18n.ts";
 import { nightly } from "./nightly.ts";
+import { ServiceLevel, Today } from "./Today.tsx";
 
 import "./wall.css";
 
@@ -68,9 +69,12 @@ function Screen({ who }: { who: Me }) {
 }
 
 function Figures({ board }: { board: Board }) {
+  // Absent below storage level 3, and on a node of an earlier release.
+  const today = board.today?.queues;
   return (
     <>
       <Tiles board={board} trend={{}} />
+      {today && <Today queues={today} />}
       <section class="card">
         <table>
           <thead>
@@ -85,13 +89,23 @@ function Figures({ board }: { board: Board }) {
               <th scope="col" class="n">
                 {tWatch("queues.room")}
               </th>
+              {today && (
+                <>
+                  <th scope="col" class="n">
+                    {tWatch("today.queueOffered")}
+                  </th>
+                  <th scope="col" class="n">
+                    {tWatch("today.queueLevel")}
+                  </th>
+                </>
+              )}
             </tr>
           </thead>
           <tbody>
             {worstFirst(board.queues)
               .slice(0, ROWS)
               .map((row) => (
-                <Queue key={row.queue} row={row} />
+                <Queue key={row.queue} row={row} today={today?.filter(({ queue }) => queue === row.queue)} />
               ))}
           </tbody>
         </table>
@@ -100,7 +114,7 @@ function Figures({ board }: { board: Board }) {
   );
 }
 
-function Queue({ row: { queue, waiting, longest_since: since, ready } }: { row: QueueRow }) {
+function Queue({ row: { queue, waiting, longest_since: since, ready }, today }: { row: QueueRow; today?: TodayRow[] }) {
   const wait = waitOf(since);
   return (
     <tr class={wait.heat}>
@@ -111,6 +125,14 @@ function Queue({ row: { queue, waiting, longest_since: since, ready } }: { row: 
       <td class="n">{waiting}</td>
       <td class="n time">{since ? duration(wait.seconds) : "–"}</td>
       <td class={`n ${waiting > 0 && ready === 0 ? "bad" : ""}`}>{ready}</td>
+      {today && (
+        <>
+          <td class="n">{today[0]?.offered ?? 0}</td>
+          <td class="n">
+            <ServiceLevel queues={today} />
+          </td>
+        </>
+      )}
     </tr>
   );
 }
