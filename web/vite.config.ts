@@ -3,7 +3,7 @@
  *
  *   public   the customer's page                                   → dist/public
  *   loader   /chat.js, one classic script for other people's sites → dist/public
- *   staff    desk, watch, history, responses, the wall             → dist/staff
+ *   staff    desk, watch, history, reports, responses, the wall    → dist/staff
  *   docs     the page of the API, on both listeners                → dist/docs
  *   markdown the Markdown parser, loaded on demand by both        → dist/docs
  *
@@ -20,7 +20,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 /** The pages of each part, and how many bytes each may take. */
 const PARTS: Record<string, Budgets> = {
   public: { chat: 45_000 },
-  staff: { desk: 120_000, watch: 120_000, history: 120_000, responses: 60_000, wall: 60_000 },
+  staff: { desk: 120_000, watch: 120_000, history: 120_000, reports: 60_000, responses: 60_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
 
@@ -54,10 +54,18 @@ const output = {
   minify: { compress: true, mangle: true, codegen: { removeWhitespace: false } },
 } as const;
 
-/** What several pages use is one part, whatever they use of it. */
+/**
+ * Code that several pages use. Every staff page loads `shared`; only pages that show a conversation load `talk`.
+ * A group also takes what its modules import, unless an earlier group has it.
+ */
 const codeSplitting = {
   groups: [
-    { name: "shared", test: /node_modules|src\/(conversation|i18n|staff|transport|ui)\//, minShareCount: 2 },
+    {
+      name: "shared",
+      test: /node_modules|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|parts\/(Choose|Tags|FormDialog|Dialog))/,
+      minShareCount: 2,
+    },
+    { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },
     { name: "board", test: /src\/watch\/(board|i18n)/, minShareCount: 2 },
   ],
 };

@@ -5,19 +5,20 @@ import { useEffect } from "preact/hooks";
 import { clockTime } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { base, type ConnectionState } from "../transport/index.ts";
-import { Avatar, Button, DeskIcon, GaugeIcon, HistoryIcon, type Icon, LogoIcon, SlashIcon } from "../ui/index.tsx";
+import { Avatar, Button, ChartIcon, DeskIcon, GaugeIcon, HistoryIcon, type Icon, LogoIcon, SlashIcon } from "../ui/index.tsx";
 import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
 import type { StaffSocket } from "./socket.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";
 
-export type StaffPage = "" | "watch" | "history" | "responses";
+export type StaffPage = "" | "watch" | "history" | "reports" | "responses";
 
 const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; isShown?: () => boolean }[] = [
   { page: "", icon: DeskIcon, word: "page.desk" },
   { page: "watch", icon: GaugeIcon, word: "page.watch", isShown: () => isSupervisor.value },
   { page: "history", icon: HistoryIcon, word: "page.history" },
+  { page: "reports", icon: ChartIcon, word: "page.reports" },
   { page: "responses", icon: SlashIcon, word: "page.responses", isShown: () => isSupervisor.value || isAdmin.value },
 ];
 

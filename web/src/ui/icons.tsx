@@ -42,6 +42,7 @@ export const HistoryIcon = /* @__PURE__ */ icon(() => (
     <path d="M2.5 2.5v3h3M8 5v3.2l2 1.3" />
   </>
 ));
+export const ChartIcon = /* @__PURE__ */ icon(() => <path d="M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" />);
 export const SlidersIcon = /* @__PURE__ */ icon(() => (
   <>
     <path d="M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" />

@@ -61,6 +61,7 @@ const de: StaffTexts = {
   "page.watch": "Lage",
   "page.responses": "Texte",
   "page.history": "Verlauf",
+  "page.reports": "Berichte",
   "self.menu": "{name}: abmelden",
   "self.signOut": "Abmelden",
   "status.keys": "Tasten:",

@@ -59,6 +59,7 @@ const en = {
   "page.watch": "Monitor",
   "page.responses": "Responses",
   "page.history": "History",
+  "page.reports": "Reports",
   "self.menu": "{name}: sign out",
   "self.signOut": "Sign out",
   "status.keys": "Shortcuts:",

@@ -1,0 +1,88 @@
+/** A loaded report: its period, notices, tiles, charts and tables. */
+
+import type { ComponentChildren } from "preact";
+import { Breakdown } from "./charts/Breakdown.tsx";
+import { HeatMap } from "./charts/HeatMap.tsx";
+import { Trend, Volume } from "./charts/Trends.tsx";
+import { t } from "./i18n.ts";
+import type { Loaded } from "./load.ts";
+import { formatBounds, formatInstant } from "./logic/format.ts";
+import { isProvisional } from "./logic/ranges.ts";
+import { GroupTable } from "./parts/GroupTable.tsx";
+import { Tiles } from "./parts/Tiles.tsx";
+import type { View } from "./view.ts";
+
+/** Statistics normally lag by seconds, or by a few minutes at a very large site. */
+const DELAYED_MS = 15 * 60_000;
+
+export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
+  const { data, tab } = view;
+  const isEmpty = !tab.activity.some((metric) => data.total.metrics[metric]);
+  return (
+    <div class="report-body" aria-busy={isBusy}>
+      <Period data={data} />
+      {isEmpty ? (
+        <State title={t("empty.title")} text={t(data.selection.tab === "bots" ? "empty.bots" : "empty.text")} />
+      ) : (
+        <Figures key={data.selection.tab} view={view} />
+      )}
+    </div>
+  );
+}
+
+/** Cards are half as wide as the page and come in pairs: a breakdown takes the place of a missing chart. */
+function Figures({ view }: { view: View }) {
+  const { volume, trends, heatMap, tables, breakdowns } = view.tab;
+  const beside = trends.length && !volume ? 1 : 0;
+  const below = breakdowns.slice(beside);
+  const sharesRow = view.data.selection.tab === "satisfaction";
+  return (
+    <>
+      <Tiles view={view} />
+      {volume && <Volume view={view} volume={volume} />}
+      {trends.length > 0 && <Trend view={view} />}
+      {breakdowns.slice(0, beside).map((metric) => (
+        <Breakdown key={metric} view={view} metric={metric} half />
+      ))}
+      {heatMap && <HeatMap view={view} metrics={heatMap} />}
+      {tables.map((layout) => (
+        <GroupTable key={layout.title} view={view} layout={layout} half={sharesRow} />
+      ))}
+      {below.map((metric) => (
+        <Breakdown key={metric} view={view} metric={metric} half={sharesRow || below.length > 1} />
+      ))}
+    </>
+  );
+}
+
+function Period({ data: { selection, previous, series, now } }: { data: Loaded }) {
+  const { range, zone } = selection;
+  const period = formatBounds(range, zone);
+  const asOf = series.as_of ? Date.parse(series.as_of) : null;
+  const time = asOf === null ? "" : formatInstant(asOf, zone);
+  const end = Date.parse(series.to);
+  const isDelayed = asOf !== null && asOf < end && now - asOf > DELAYED_MS;
+  return (
+    <>
+      <p class="report-period soft small-text">
+        <span>{previous ? t("period.compared", { period, previous: formatBounds(previous, zone) }) : period}</span>
+        <span>
+          {time && t("period.asOf", { time })} {isProvisional(Date.parse(series.from), end, now) && t("period.provisional")}
+        </span>
+      </p>
+      {series.backfilling && <p class="report-notice">{t("backfilling")}</p>}
+      {isDelayed && <p class="report-notice">{t("delayed", { time })}</p>}
+    </>
+  );
+}
+
+/** Takes the place of a report that cannot be shown, and says what to do. */
+export function State({ title, text, children }: { title: string; text: string; children?: ComponentChildren }) {
+  return (
+    <div class="report-state" role="status">
+      <h2>{title}</h2>
+      <p>{text}</p>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,61 @@
+/** German versions of the definitions in `GET /v1/statistics/metrics`. */
+
+import type { Metric } from "../i18n.ts";
+
+const de: Record<Metric, string> = {
+  started: "Gespräche, die im Zeitraum begonnen haben.",
+  closed: "Gespräche, die im Zeitraum beendet wurden.",
+  turned_away:
+    "Gespräche, die der Ablauf vor jeder Warteschlange, jedem Agenten, jedem Bot und jeder Frage beendet hat, etwa außerhalb der Öffnungszeiten.",
+  offered:
+    "Begonnene Wartevorgänge. Ein Gespräch zählt erneut, wenn es nach einer Weiterleitung oder nach dem Parken wieder wartet.",
+  answered: "Wartevorgänge, die mit der Zuweisung an einen Agenten endeten.",
+  abandoned: "Wartevorgänge, bei denen der Kunde gegangen ist oder den Chat beendet hat, einschließlich kurzer Abbrüche.",
+  timed_out: "Wartevorgänge, die wegen der maximalen Wartezeit oder am Ende der Öffnungszeit endeten.",
+  flow_out: "Wartevorgänge, die anders endeten, etwa durch den Wechsel in eine andere Warteschlange oder durch Parken.",
+  service_level: "Innerhalb der Zielzeit angenommen ÷ (angenommen + abgebrochen − kurze Abbrüche + abgelaufen).",
+  abandon_rate: "(Abgebrochen − kurze Abbrüche) ÷ (angenommen + abgebrochen − kurze Abbrüche + abgelaufen).",
+  asa: "Durchschnittliche Wartezeit der angenommenen Wartevorgänge (ASA).",
+  average_wait: "Durchschnittliche Dauer aller beendeten Wartevorgänge.",
+  longest_wait: "Die Dauer des längsten beendeten Wartevorgangs.",
+  time_to_abandon: "Durchschnittliche Wartezeit der abgebrochenen Wartevorgänge.",
+  first_response_time:
+    "Durchschnittliche Zeit vom ersten Einreihen bis zur ersten Nachricht eines Agenten an den Kunden. Gespräche ohne Antwort zählen nicht.",
+  agent_first_response_time: "Durchschnittliche Zeit von der Annahme bis zur ersten Nachricht des Agenten an den Kunden.",
+  response_time:
+    "Durchschnittliche Zeit von der ältesten unbeantworteten Kundennachricht, frühestens ab der Annahme, bis zur nächsten Nachricht des Agenten.",
+  resolution_time: "Durchschnittliche Zeit vom Beginn bis zum Ende eines Gesprächs, einschließlich Bot-, Warte- und Parkzeit.",
+  missed_deadlines: "Verpasste Fristen für die erste Antwort, für weitere Antworten und bei Inaktivität.",
+  handled: "Abgeschlossene Bearbeitungen durch Agenten, ohne Rückfragen und Konferenzen.",
+  aht: "Durchschnittliche Zeit von der Zuweisung bis zum Abschluss, mit Nachbearbeitung und ohne Parkzeit (AHT).",
+  wrap_up_time:
+    "Durchschnittliche Zeit vom Ende des Gesprächs, oder vom früheren Verlassen durch den Agenten, bis zum Abschluss (ACW).",
+  acceptance_rate: "Angenommene ÷ (angenommene + abgelehnte + verpasste) Angebote. Zurückgezogene Angebote zählen nicht.",
+  transfer_rate: "Bearbeitungen, die mit einer Weiterleitung endeten ÷ bearbeitet.",
+  signed_in_time: "Die gesamte angemeldete Zeit: beschäftigt, verfügbar und nicht bereit.",
+  busy_time: "Zeit mit mindestens einem Gespräch, einschließlich Nachbearbeitung.",
+  available_time: "Zeit, in der ein Agent bereit war und kein Gespräch hatte.",
+  not_ready_time: "Zeit, in der ein Agent angemeldet, aber nicht bereit war und kein Gespräch hatte.",
+  occupancy: "Beschäftigt ÷ (beschäftigt + verfügbar). Gleichzeitige Gespräche zählen einmal.",
+  concurrency: "Durchschnittliche Zahl gleichzeitiger Gespräche während der beschäftigten Zeit.",
+  capacity_utilization: "Belegte Kapazität ÷ Kapazität, über die beschäftigte und die verfügbare Zeit.",
+  bot_conversations: "Beendete Gespräche, in denen der Kunde einem Bot geschrieben hat.",
+  bot_contained: "Bot-Gespräche, die keinen Agenten brauchten und nie auf einen warteten.",
+  bot_handovers: "Bot-Gespräche, die an einen Agenten oder in eine Warteschlange gingen.",
+  bot_containment: "Vom Bot erledigte Gespräche ÷ Bot-Gespräche.",
+  bot_messages: "Nachrichten, die Bots gesendet haben.",
+  customer_messages: "Nachrichten, die Kunden gesendet haben.",
+  agent_messages: "Nachrichten, die Agenten gesendet haben.",
+  csat: "Zufriedene ÷ gültige Bewertungen (CSAT). Eine Bewertung zählt beim Ende des Gesprächs, für den letzten Agenten und die letzte Warteschlange.",
+  mean_score: "Der Mittelwert aller gültigen Bewertungen.",
+  survey_answers: "Gültige Antworten von Kunden auf die Zufriedenheitsumfrage.",
+  survey_satisfied: "Bewertungen, die die konfigurierte Schwelle für Zufriedenheit erreichen.",
+  survey_response_rate: "Gültige Bewertungen ÷ beendete Gespräche.",
+  wait_histogram: "Angenommene Wartevorgänge nach ihrer Dauer. Jeder zählt in der ersten Klasse, in die er passt.",
+  dispositions: "Beendete Gespräche nach ihrem letzten Ergebnis. Nicht konfigurierte Ergebnisse zählen als „Sonstige“.",
+  survey_scores: "Gültige Bewertungen nach ihrem Wert.",
+  bot_results: "Beendete Einsätze von Bots nach ihrem Ergebnis.",
+  not_ready_reasons: "Die Zeit „Nicht bereit“ nach ihrem Grund. Nicht konfigurierte Gründe zählen als „Sonstige“.",
+};
+
+export default de;

@@ -1,0 +1,75 @@
+import { afterEach, expect, test } from "vitest";
+import { language } from "../../i18n/translate.ts";
+import { heatOf } from "../../staff/serviceLevel.ts";
+import { change, formatInterval, formatValue } from "./format.ts";
+import { labelStride, linePath, shade, ticks } from "./scales.ts";
+import { nextOrder, sortRows } from "./table.ts";
+
+afterEach(() => {
+  language.value = "en";
+});
+
+test("values are formatted by kind and language, and a missing value is not zero", () => {
+  const samples = () => [formatValue(1765, "count"), formatValue(1312 / 1983, "ratio"), formatValue(4.256, "decimal")];
+  expect(samples()).toEqual(["1,765", "66.2%", "4.26"]);
+  expect([0, 29_500, 3_850_000, null].map((value) => formatValue(value, "duration"))).toEqual(["0:00", "0:30", "1:04:10", "–"]);
+  language.value = "de";
+  expect(samples()).toEqual(["1.765", "66,2\u00a0%", "4,26"]);
+});
+
+test("counts change by a percentage, and ratios by points", () => {
+  expect(change(110, 100, "count")).toEqual({ direction: "up", amount: "10.0%", isPoints: false });
+  expect(change(0.75, 0.8, "ratio")).toEqual({ direction: "down", amount: "5.0", isPoints: true });
+  expect(change(4.5, 4.25, "decimal")?.amount).toBe("0.25");
+  expect(change(100_001, 100_000, "duration")?.direction).toBe("same");
+  expect(change(0, 0, "count")?.direction).toBe("same");
+  expect([change(5, 0, "count"), change(null, 0.5, "ratio"), change(0.5, null, "ratio")]).toEqual([null, null, null]);
+});
+
+test("only a missed target has a color", () => {
+  expect([0.95, 0.7996, 0.799, 0.7, 0.699, null].map((level) => heatOf(level, 0.8))).toEqual(["", "", "warm", "warm", "hot", ""]);
+  expect(heatOf(0.1, null)).toBe("");
+});
+
+test("the hour that repeats in autumn has two names", () => {
+  const name = (start: string) => formatInterval(Date.parse(start), Date.parse(start) + 3_600_000, "hour", "Europe/Berlin");
+  expect(name("2026-10-25T00:00:00Z")).toMatch(/02:00 GMT\+2$/);
+  expect(name("2026-10-25T01:00:00Z")).toMatch(/02:00 GMT\+1$/);
+});
+
+test("axes start at zero and end at a round value", () => {
+  expect(ticks(173, "count")).toEqual([0, 50, 100, 150, 200]);
+  expect(ticks(2, "count")).toEqual([0, 1, 2]);
+  expect(ticks(0, "count")).toEqual([0, 1]);
+  expect(ticks(0.15, "ratio")).toEqual([0, 0.05, 0.1, 0.15]);
+  expect(ticks(0.83, "ratio")).toEqual([0, 0.25, 0.5, 0.75, 1]);
+  expect(ticks(95_000, "duration")).toEqual([0, 30_000, 60_000, 90_000, 120_000]);
+  for (const kind of ["count", "duration", "ratio"] as const) {
+    for (let max = 0.003; max < 1e11; max *= 1.7) {
+      expect(ticks(max, kind).at(-1)).toBeGreaterThanOrEqual(max);
+      expect(ticks(max, kind).length).toBeLessThanOrEqual(5);
+    }
+  }
+});
+
+test("labels are thinned out to fit", () => {
+  expect([7, 24, 336].map((count) => labelStride(count, 7, [1, 2, 3, 6, 12, 24]))).toEqual([1, 6, 48]);
+});
+
+test("the heat map shades every value above zero", () => {
+  expect([0, 1, 20, 21, 100].map((value) => shade(value, 100))).toEqual([0, 1, 1, 2, 5]);
+});
+
+test("a line has gaps where values are missing", () => {
+  expect(linePath([[0, 1], [1, 2], null, [3, 4]])).toBe("M0.0 1.0L1.0 2.0M3.0 4.0");
+});
+
+test("tables sort missing values last in both directions", () => {
+  const row = (name: string, value: number | null) => ({ key: name, name, cells: [{ value, text: "" }] });
+  const rows = [row("Team 10", null), row("Team 2", 5), row("Sales", 7)];
+  const names = (order: string) => sortRows(rows, [{ key: "asa", title: "" }], order).map(({ name }) => name);
+  expect(names("-asa")).toEqual(["Sales", "Team 2", "Team 10"]);
+  expect(names("asa")).toEqual(["Team 2", "Sales", "Team 10"]);
+  expect(names("-name")).toEqual(["Team 10", "Team 2", "Sales"]);
+  expect([nextOrder("name", "asa"), nextOrder("-asa", "asa"), nextOrder("asa", "name")]).toEqual(["-asa", "asa", "name"]);
+});

@@ -1,0 +1,48 @@
+/** The data of tables and charts, and its order. */
+
+import type { Heat } from "../../staff/serviceLevel.ts";
+
+export interface Cell {
+  value: number | null;
+  text: string;
+  /** The conversations behind the value. */
+  href?: string | undefined;
+  heat?: Heat;
+}
+
+export interface Column {
+  key: string;
+  title: string;
+  definition?: string | undefined;
+}
+
+export interface Row {
+  key: string;
+  name: string;
+  /** Narrows the report to this row. */
+  href?: string | undefined;
+  /** One for each column. */
+  cells: Cell[];
+}
+
+/** The key of the first column, which holds the rows' names. */
+export const NAME = "name";
+
+/** `order` is a column's key, with a leading minus for descending. Missing values come last in both directions. */
+export function sortRows(rows: readonly Row[], columns: readonly Column[], order: string): Row[] {
+  const sign = order.startsWith("-") ? -1 : 1;
+  const key = order.replace(/^-/, "");
+  const index = columns.findIndex((column) => column.key === key);
+  if (key === NAME) return [...rows].sort((a, b) => sign * a.name.localeCompare(b.name, undefined, { numeric: true }));
+  return [...rows].sort((a, b) => {
+    const [first, second] = [a.cells[index]?.value ?? null, b.cells[index]?.value ?? null];
+    if (first === null || second === null) return Number(first === null) - Number(second === null);
+    return sign * (first - second);
+  });
+}
+
+/** The order after a click on a column: figures start with the largest, and names with A. */
+export function nextOrder(order: string, key: string): string {
+  const [first, second] = key === NAME ? [key, `-${key}`] : [`-${key}`, key];
+  return order === first ? second : first;
+}

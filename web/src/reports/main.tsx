@@ -1,0 +1,13 @@
+/** The entry point of the reports page. */
+
+import { render } from "preact";
+import { setLanguage } from "../i18n/index.ts";
+import { STAFF_LANGUAGES } from "../i18n/staff.ts";
+import { Reports } from "./Reports.tsx";
+
+import "../ui/index.tsx";
+
+const page = document.getElementById("page");
+
+await setLanguage(navigator.languages, STAFF_LANGUAGES);
+if (page) render(<Reports />, page);

@@ -1,0 +1,58 @@
+/** Downloads of the report and of the raw datasets, as CSV or Parquet. */
+
+import { isSupervisor, me } from "../../staff/index.ts";
+import { Menu } from "../../staff/parts/Menu.tsx";
+import { base, Problem } from "../../transport/index.ts";
+import { Button, DownloadIcon } from "../../ui/index.tsx";
+import { t } from "../i18n.ts";
+import { baseQuery, queryString, type Selection } from "../logic/selection.ts";
+
+const DATASETS = ["conversations", "participants", "intervals", "chat_session_fact"] as const;
+const FORMATS = { csv: "CSV", parquet: "Parquet" };
+
+/** The request needs the token, so a plain link would not do. A response that breaks off saves nothing. */
+async function download(path: string, name: string): Promise<void> {
+  const unreachable = () => Promise.reject(new Problem(0));
+  const headers = { Authorization: `Bearer ${me.peek()?.token}` };
+  const response = await fetch(new URL(path, base), { headers }).catch(unreachable);
+  if (!response.ok) throw new Problem(response.status, await response.json().catch(() => null));
+  const href = URL.createObjectURL(await response.blob().catch(unreachable));
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+interface DownloadsProps {
+  selection: Selection;
+  run: (action: () => Promise<void>) => void;
+}
+
+export function Downloads({ selection, run }: DownloadsProps) {
+  const { range, zone, group, step, filters } = selection;
+  const entry = (title: string, name: string, path: string, query: Record<string, string | undefined>) => (
+    <div key={name} class="row">
+      <span class="grow">{title}</span>
+      {Object.entries(FORMATS).map(([format, word]) => {
+        const address = `${path}?${queryString({ ...query, format, bom: format === "csv" ? "true" : "" })}`;
+        const save = () => download(address, `${name}_${range.from}_${range.to}.${format}`);
+        return (
+          <Button key={format} small aria-label={`${title}: ${word}`} onClick={() => run(save)}>
+            {word}
+          </Button>
+        );
+      })}
+    </div>
+  );
+  const report = (title: string, name: string, more: Record<string, string>) =>
+    entry(title, `report-by-${name}`, "v1/statistics", { ...baseQuery(selection), ...more });
+  const scope = { from: range.from, to: range.to, zone, unit: filters.unit };
+  return (
+    <Menu label={t("download")} icon={DownloadIcon} worded>
+      <p>{t("download.report")}</p>
+      {report(t("download.table", { dimension: t(`one.${group}`) }), group, { of: group })}
+      {report(t("download.series"), step, { step })}
+      {isSupervisor.value && <p>{t("download.datasets")}</p>}
+      {isSupervisor.value &&
+        DATASETS.map((dataset) => entry(t(`download.${dataset}`), dataset, "v1/statistics/export", { ...scope, dataset }))}
+    </Menu>
+  );
+}

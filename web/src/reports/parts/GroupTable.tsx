@@ -1,0 +1,92 @@
+/** The sortable table with one row for each queue, agent or other value of a dimension. */
+
+import type { ReportRow } from "../../api/index.ts";
+import { ask, asked } from "../../staff/address.ts";
+import { type Metric, t } from "../i18n.ts";
+import { formatShort, formatValue } from "../logic/format.ts";
+import { oneOf, queryString } from "../logic/selection.ts";
+import { type Cell, NAME } from "../logic/table.ts";
+import { nameOf } from "../names.ts";
+import type { TableLayout } from "../tabs.ts";
+import type { View } from "../view.ts";
+import { Card } from "./Card.tsx";
+import { Switch } from "./controls.tsx";
+import { Table } from "./Table.tsx";
+
+const TARGET = "target";
+
+export function GroupTable({ view, layout, half }: { view: View; layout: TableLayout; half?: boolean }) {
+  const { selection, table } = view.data;
+  const { group } = selection;
+  const { groups, filters } = view.tab;
+  const title = t(layout.title);
+  // Conversations that were turned away never reached a queue.
+  const metrics = layout.columns.filter((metric) => metric !== "turned_away" || group !== "queue");
+  const hasTargets = table.rows.some((row) => view.targetOf(row) !== null);
+  const keys = metrics.flatMap((metric): (Metric | typeof TARGET)[] =>
+    metric === "service_level" && hasTargets ? [metric, TARGET] : [metric],
+  );
+  const rows = table.rows
+    .filter((row) => metrics.some((metric) => row.metrics[metric]))
+    .map((row) => {
+      const { id = "" } = row;
+      const canNarrow = filters.includes(group) && table.rows.length > 1;
+      return {
+        key: id,
+        name: row.name || nameOf(group, id),
+        href: canNarrow ? `?${queryString({ ...asked.value, [group]: id })}` : undefined,
+        cells: keys.map((key) =>
+          key === TARGET ? targetCell(view, row) : view.cell(key, row, narrowed(view, id), view.targetOf(row)),
+        ),
+      };
+    });
+  const total = keys.map((key) => (key === TARGET ? { value: null, text: "" } : view.cell(key, table.total, { of: group })));
+  const orders = [...keys, NAME].flatMap((key) => [`-${key}`, key]);
+  const parameter = layout === view.tab.tables[0] ? "sort" : "sort2";
+  const lacksAgentTime =
+    layout.title === "table.time" && ["service", "queue", "channel"].some((name) => name in selection.filters);
+  return (
+    <Card
+      title={title}
+      half={half}
+      note={group === "tag" || group === "missed_deadline" ? t("table.overlap") : undefined}
+      controls={
+        groups.length > 1 && (
+          <Switch
+            label={t("by")}
+            value={oneOf(groups, asked.value["by"])}
+            options={groups.map((one) => [one, t(`one.${one}`)])}
+            onChange={(by) => ask({ by })}
+          />
+        )
+      }
+    >
+      {rows.length ? (
+        <Table
+          label={title}
+          name={t(`one.${group}`)}
+          columns={keys.map((key) => (key === TARGET ? { key, title: t(TARGET) } : view.column(key)))}
+          rows={rows}
+          total={rows.length > 1 ? total : undefined}
+          sort={{ order: oneOf(orders, asked.value[parameter]), onOrder: (order) => ask({ [parameter]: order }) }}
+          bars={layout.bars}
+        />
+      ) : (
+        <p>{t(lacksAgentTime ? "table.noTime" : "table.empty")}</p>
+      )}
+    </Card>
+  );
+}
+
+/** A row's value replaces the filter on its dimension, except that a tag is added: all tags must match. */
+function narrowed({ data: { selection } }: View, id: string) {
+  const tags = selection.group === "tag" ? (selection.filters.tag?.split(",") ?? []) : [];
+  return { [selection.group]: [...new Set([...tags, id])].join() };
+}
+
+function targetCell(view: View, row: ReportRow): Cell {
+  const value = view.targetOf(row);
+  if (value === null) return { value, text: "" };
+  const time = formatValue(row.service_level_ms ?? null, "duration");
+  return { value, text: t("target.within", { target: formatShort(value, "ratio"), time }) };
+}

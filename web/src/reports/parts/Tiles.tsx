@@ -1,0 +1,56 @@
+/** The main figures of a tab, each with its change from the previous period. */
+
+import { type Metric, t } from "../i18n.ts";
+import { change, formatShort, formatValue, type Kind } from "../logic/format.ts";
+import type { View } from "../view.ts";
+import { Defined } from "./Defined.tsx";
+import { Figure } from "./Table.tsx";
+
+export function Tiles({ view }: { view: View }) {
+  return (
+    <dl class="report-tiles">
+      {view.tab.tiles.map((metric) => (
+        <Tile key={metric} view={view} metric={metric} />
+      ))}
+    </dl>
+  );
+}
+
+function Tile({ view, metric }: { view: View; metric: Metric }) {
+  const { title, definition } = view.column(metric);
+  const cell = view.cell(metric, view.data.total, view.totalScope);
+  const kind = view.kind(metric);
+  const target = metric === "service_level" && view.target !== null && formatShort(view.target, kind);
+  return (
+    <div class={cell.heat} data-metric={metric}>
+      <dt>
+        <Defined definition={definition}>{title}</Defined>
+      </dt>
+      <dd class="big">
+        <Figure cell={cell} />
+        {kind === "duration" && cell.value !== null && <small> {cell.text.split(":").length > 2 ? "h" : "min"}</small>}
+      </dd>
+      <dd>
+        <Change current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />
+      </dd>
+      {target && <dd>{t(cell.heat ? "target.below" : "target.is", { target })}</dd>}
+    </div>
+  );
+}
+
+function Change({ current, previous, kind }: { current: number | null; previous: number | null; kind: Kind }) {
+  if (previous === null || (previous === 0 && kind === "count" && current !== 0)) return <>{t("change.none")}</>;
+  const { direction, amount = "", isPoints } = change(current, previous, kind) ?? {};
+  if (direction === "same") return <>{t("change.same")}</>;
+  return (
+    <>
+      {direction && (
+        <b>
+          <span aria-hidden="true">{direction === "up" ? "↑" : "↓"}</span>
+          <span class="unseen">{t(`change.${direction}`)}</span> {isPoints ? t("change.points", { amount }) : amount}
+        </b>
+      )}{" "}
+      {t("change.from", { value: formatValue(previous, kind) })}
+    </>
+  );
+}

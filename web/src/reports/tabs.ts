@@ -1,0 +1,222 @@
+/** What each tab shows. The page requests only the metrics that are named here. */
+
+import type { Key, Metric } from "./i18n.ts";
+
+export const DIMENSIONS = ["unit", "service", "queue", "channel", "agent", "bot", "tag", "missed_deadline"] as const;
+export type Dimension = (typeof DIMENSIONS)[number];
+
+export type BreakdownName = "wait_histogram" | "dispositions" | "survey_scores" | "bot_results" | "not_ready_reasons";
+
+export interface TableLayout {
+  title: Key;
+  /** Rows start sorted by the first one. */
+  columns: Metric[];
+  /** Adds a bar for the first column. */
+  bars?: boolean;
+}
+
+export interface Tab {
+  filters: Dimension[];
+  /** The dimensions that its tables can be grouped by; the first is the default. */
+  groups: Dimension[];
+  /** Whether the tiles show the tables' total, rather than the total of all conversations. */
+  tilesFromTable?: boolean;
+  /** The tab is empty if all of these are zero. */
+  activity: Metric[];
+  tiles: Metric[];
+  /** Stacked bars over time, and metrics that appear only in their legend and table. */
+  volume?: { title: Key; bars: Metric[]; more?: Metric[] };
+  /** The metrics that the trend line can show. */
+  trends: Metric[];
+  heatMap?: Metric[];
+  tables: TableLayout[];
+  breakdowns: BreakdownName[];
+}
+
+const COMMON: Dimension[] = ["unit", "service", "queue", "channel"];
+const QUEUE_VOLUME: Tab["volume"] = {
+  title: "chart.volume",
+  bars: ["answered", "abandoned", "timed_out"],
+  more: ["offered"],
+};
+
+const tabs = {
+  overview: {
+    filters: COMMON,
+    groups: ["queue"],
+    activity: ["started", "closed", "offered", "answered", "handled"],
+    tiles: ["offered", "service_level", "asa", "abandon_rate", "aht", "csat"],
+    volume: QUEUE_VOLUME,
+    trends: ["service_level", "offered", "asa", "abandon_rate", "aht", "csat"],
+    heatMap: ["offered", "service_level", "asa", "abandoned"],
+    tables: [],
+    breakdowns: [],
+  },
+  queues: {
+    filters: COMMON,
+    groups: ["queue", "service"],
+    tilesFromTable: true,
+    activity: ["offered", "answered", "abandoned", "turned_away", "handled"],
+    tiles: ["offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
+    trends: ["service_level", "offered", "asa", "longest_wait", "abandon_rate", "time_to_abandon", "first_response_time"],
+    tables: [
+      {
+        title: "table.queues",
+        columns: [
+          "offered",
+          "answered",
+          "abandoned",
+          "timed_out",
+          "flow_out",
+          "turned_away",
+          "service_level",
+          "asa",
+          "longest_wait",
+          "abandon_rate",
+          "first_response_time",
+          "aht",
+          "missed_deadlines",
+        ],
+      },
+    ],
+    breakdowns: ["wait_histogram"],
+  },
+  agents: {
+    filters: [...COMMON, "agent"],
+    groups: ["agent"],
+    tilesFromTable: true,
+    activity: ["handled", "signed_in_time"],
+    tiles: ["handled", "aht", "response_time", "acceptance_rate", "occupancy", "csat"],
+    volume: { title: "chart.time", bars: ["busy_time", "available_time", "not_ready_time"] },
+    trends: ["handled", "aht", "wrap_up_time", "response_time", "acceptance_rate", "occupancy"],
+    tables: [
+      {
+        title: "table.agents",
+        columns: [
+          "handled",
+          "aht",
+          "wrap_up_time",
+          "agent_first_response_time",
+          "response_time",
+          "acceptance_rate",
+          "transfer_rate",
+          "missed_deadlines",
+          "csat",
+          "survey_answers",
+        ],
+      },
+      {
+        title: "table.time",
+        columns: [
+          "signed_in_time",
+          "busy_time",
+          "available_time",
+          "not_ready_time",
+          "occupancy",
+          "concurrency",
+          "capacity_utilization",
+        ],
+      },
+    ],
+    breakdowns: ["not_ready_reasons", "dispositions"],
+  },
+  bots: {
+    filters: ["unit", "service", "channel", "bot"],
+    groups: ["bot"],
+    tilesFromTable: true,
+    activity: ["bot_conversations", "bot_messages"],
+    tiles: ["bot_conversations", "bot_containment", "bot_contained", "bot_handovers", "bot_messages", "csat"],
+    volume: { title: "chart.bots", bars: ["bot_contained", "bot_handovers"] },
+    trends: ["bot_containment", "bot_conversations"],
+    tables: [
+      {
+        title: "table.bots",
+        columns: [
+          "bot_conversations",
+          "bot_contained",
+          "bot_handovers",
+          "bot_containment",
+          "bot_messages",
+          "csat",
+          "survey_answers",
+        ],
+      },
+    ],
+    breakdowns: ["bot_results", "survey_scores"],
+  },
+  channels: {
+    filters: COMMON,
+    groups: ["channel"],
+    activity: ["started", "closed", "offered", "customer_messages"],
+    tiles: ["started", "service_level", "first_response_time", "response_time", "resolution_time", "csat"],
+    volume: { title: "chart.started", bars: ["started"], more: ["closed"] },
+    trends: ["first_response_time", "response_time", "resolution_time", "service_level"],
+    tables: [
+      {
+        title: "table.channels",
+        columns: [
+          "started",
+          "customer_messages",
+          "agent_messages",
+          "service_level",
+          "first_response_time",
+          "response_time",
+          "resolution_time",
+          "csat",
+        ],
+        bars: true,
+      },
+    ],
+    breakdowns: [],
+  },
+  satisfaction: {
+    filters: [...COMMON, "agent", "tag"],
+    groups: ["queue", "agent", "channel", "service"],
+    activity: ["closed"],
+    tiles: ["csat", "mean_score", "survey_answers", "survey_satisfied", "survey_response_rate", "closed"],
+    trends: ["csat", "mean_score", "survey_response_rate"],
+    tables: [
+      {
+        title: "table.satisfaction",
+        columns: ["csat", "mean_score", "survey_answers", "survey_response_rate"],
+        bars: true,
+      },
+    ],
+    breakdowns: ["survey_scores", "dispositions"],
+  },
+  tags: {
+    filters: [...COMMON, "tag", "missed_deadline"],
+    groups: ["tag", "missed_deadline"],
+    tilesFromTable: true,
+    activity: ["closed"],
+    tiles: ["closed", "average_wait", "response_time", "aht", "resolution_time", "csat"],
+    trends: [],
+    tables: [
+      {
+        title: "table.tags",
+        columns: [
+          "closed",
+          "average_wait",
+          "first_response_time",
+          "response_time",
+          "aht",
+          "resolution_time",
+          "csat",
+          "survey_answers",
+        ],
+        bars: true,
+      },
+    ],
+    breakdowns: ["dispositions"],
+  },
+} satisfies Record<string, Tab>;
+
+export type TabName = keyof typeof tabs;
+export const TABS: Record<TabName, Tab> = tabs;
+
+/** Agents get only their own figures, which say nothing about queues or bots. */
+export const tabsFor = (isSupervisor: boolean): TabName[] =>
+  isSupervisor ? (Object.keys(tabs) as TabName[]) : ["agents", "satisfaction"];
+
+/** The upper bounds of the wait histogram's classes, in seconds. Each can be the service level's threshold. */
+export const WAIT_CLASSES = ["5", "10", "15", "20", "30", "45", "60", "90", "120", "180", "300", "600"];
