@@ -8,6 +8,8 @@ import http from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { ReportsPage } from "../reports/page.mjs";
+import { withSampleData } from "../reports/sample.mjs";
 import { withBrowser } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { Node } from "../support/node.mjs";
@@ -99,6 +101,12 @@ async function supervisorPages(sue, node, ann) {
   await shoot(page, "responses");
 }
 
+async function reports(page, node) {
+  const sue = new ReportsPage(page, "Sue");
+  await sue.open(node.staff, "sue", PASSWORD);
+  await shoot(page, "reports", { width: 1280, height: 840 });
+}
+
 async function referencePages(page, node, token) {
   const { version } = (await (await fetch(`${node.public}/openapi.json`)).json()).info;
   await page.goto(node.staff);
@@ -140,6 +148,7 @@ try {
     await deskAndWidget(person, node, maria, ann);
     await supervisorPages(new Supervisor(await person(), "Sue"), node, ann);
     await referencePages(await person(), node, admin.token);
+    await withSampleData(binary, [], async (sample) => reports(await person(), sample));
   });
   console.log(`screenshots: written to ${folder}`);
 } finally {

@@ -32,14 +32,14 @@ export async function until(what, limit, ask) {
 
 export class Node {
   /** `center`: a file; without one it is the demo's. */
-  static async start(binary, data, center, settings = {}) {
+  static async start(binary, data, center, settings = {}, flags = []) {
     const node = new Node();
     const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith("HOLDFAST_"));
     node.env = { ...Object.fromEntries(inherited), ...settings };
     const [open, staff, ops, peer] = (await freePorts(4)).map((port) => `${HOST}:${port}`);
     node.binary = binary;
     node.data = data;
-    node.args = ["serve", ...(center ? ["--center", center] : ["--demo"]), "--data", data, "--public", open, "--staff", staff, "--ops", ops, "--peer", peer];
+    node.args = ["serve", ...(center ? ["--center", center] : ["--demo"]), "--data", data, "--public", open, "--staff", staff, "--ops", ops, "--peer", peer, ...flags];
     if (settings.HOLDFAST_NODE__ROLE === "edge") node.args = ["serve", "--data", data, "--public", open, "--ops", ops];
     node.public = `http://${open}`;
     node.staff = `http://${staff}`;

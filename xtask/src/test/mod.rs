@@ -131,11 +131,12 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("contacts, consults and workbins", "center/desk.mjs"),
             ("single sign-on", "sso/oidc-provider.mjs"),
             ("links, Markdown and history", "messages.mjs"),
-            ("the responses page", "responses.mjs"),
+            ("the responses page", "center/responses.mjs"),
             ("embedded pages", "center/embedding.mjs"),
             ("notifications and resume links", "center/notify.mjs"),
             ("routing reasons and takeover", "center/supervisor.mjs"),
             ("channels on the desk", "center/channels.mjs"),
+            ("reports and the wallboard", "reports/reports.mjs"),
             ("agents and a supervisor", "floor.mjs"),
         ] {
             part(name, &mut script(file))?;

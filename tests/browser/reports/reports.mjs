@@ -1,0 +1,192 @@
+// reports.mjs BINARY: /reports and the wallboard's totals in Chromium, on a node with sample data.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { look, withBrowser } from "../support/browser.mjs";
+import { Caller } from "../support/caller.mjs";
+import { until } from "../support/node.mjs";
+import { Api, assertShows, ReportsPage, TABS } from "./page.mjs";
+import { daysAgo, PASSWORD, withSampleData, ZONE } from "./sample.mjs";
+
+/** Finished days, whose figures no longer change. */
+const PERIOD = { from: daysAgo(4), to: daysAgo(1), zone: ZONE };
+const PREVIOUS = { from: daysAgo(8), to: daysAgo(5), zone: ZONE };
+
+async function everyTab(sue, api) {
+  await sue.page.getByText("Sample data").waitFor();
+  for (const tab of Object.keys(TABS)) {
+    await sue.tab(tab);
+    assert.ok((await sue.compare(api, tab, PERIOD)) >= 6, `${tab} shows figures`);
+    await look(sue.page, `reports-${tab}`);
+  }
+}
+
+async function overview(sue, api) {
+  const { page } = sue;
+  await sue.tab("overview");
+  const [{ total, rows }, previous] = [await api.report({ ...PERIOD, step: "day" }), await api.report(PREVIOUS)];
+  const [, arrow, percent, before] = (await sue.tile("offered").textContent()).match(/([↑↓])\D+([\d.]+%)\s+from ([\d,]+)/) ?? [];
+  const growth = total.metrics.offered / previous.total.metrics.offered - 1;
+  assert.equal(arrow, growth > 0 ? "↑" : growth < 0 ? "↓" : undefined);
+  if (arrow) assertShows(percent, Math.abs(growth), "the change");
+  if (arrow) assertShows(before, previous.total.metrics.offered, "the previous period");
+
+  const volume = await sue.chartFigures("Queue volume");
+  assert.equal(volume.length, rows.length * 4);
+  for (const { metric, id, text } of volume) assertShows(text, rows[id].metrics[metric], `day ${id}, ${metric}`);
+
+  const heat = await page.locator(".heat-map tbody td").allTextContents();
+  for (const { weekday, hour, metrics } of (await api.report({ ...PERIOD, step: "weekday_hour" })).rows) {
+    assert.equal(Number(heat[(weekday - 1) * 24 + hour]), metrics.offered, `weekday ${weekday}, hour ${hour}`);
+  }
+
+  const { metrics } = await api.json("statistics/metrics");
+  await sue.tile("asa").getByRole("button").focus();
+  assert.equal(await page.getByRole("tooltip").textContent(), metrics.find(({ name }) => name === "asa").definition);
+  await page.keyboard.press("Escape");
+  await page.getByRole("tooltip").waitFor({ state: "hidden" });
+}
+
+async function downloads(sue, api) {
+  const save = async (name) => {
+    await sue.page.getByRole("button", { name: "Download" }).click();
+    const [file] = await Promise.all([sue.page.waitForEvent("download"), sue.page.getByRole("button", { name }).click()]);
+    return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
+  };
+  const table = await save("Queue table: CSV");
+  assert.equal(table.name, `report-by-queue_${PERIOD.from}_${PERIOD.to}.csv`);
+  const expected = await api.fetch("statistics", { ...PERIOD, of: "queue", format: "csv" });
+  assert.equal(table.bytes.toString(), `\ufeff${await expected.text()}`);
+  const { bytes } = await save("Conversations: Parquet");
+  assert.deepEqual([bytes.subarray(0, 4).toString(), bytes.subarray(-4).toString()], ["PAR1", "PAR1"]);
+}
+
+async function drillDown(sue, api) {
+  const { page } = sue;
+  await sue.tab("queues");
+  const { rows } = await api.report({ ...PERIOD, of: "queue" });
+  const { id, metrics } = rows.toSorted((a, b) => b.metrics.abandoned - a.metrics.abandoned)[0];
+  const listed = page.waitForResponse(/statistics\/conversations/);
+  await page.locator(`tr[data-id="${id}"] [data-metric="abandoned"]`).getByRole("link").click();
+  const { conversations } = await (await listed).json();
+  assert.equal(
+    conversations.reduce((sum, { numerator }) => sum + numerator, 0),
+    metrics.abandoned,
+  );
+  await page.getByRole("heading", { name: "Abandoned" }).waitFor();
+  await page.goBack();
+  await sue.loaded();
+}
+
+/** Returns the address of a view in which every kind of choice was made. */
+async function choices(sue, api) {
+  const { page } = sue;
+  await sue.card("Queue performance").getByRole("button", { name: "Speed of answer" }).press("Enter");
+  await page.locator('th[aria-sort="descending"]', { hasText: "Speed of answer" }).waitFor();
+  const order = await page.locator("tbody tr[data-id]").evaluateAll((rows) => rows.map((row) => row.dataset.id));
+  const { rows } = await api.report({ ...PERIOD, of: "queue" });
+  const waits = order.map((id) => rows.find((row) => row.id === id).metrics.asa ?? -1);
+  assert.deepEqual(
+    waits,
+    waits.toSorted((a, b) => b - a),
+  );
+  await page.getByRole("link", { name: "Support", exact: true }).click();
+  await sue.choose("Time zone", "Pacific/Auckland");
+  await sue.choose("Service level threshold", "10");
+  await page.getByText("Business hours").click();
+  await sue.loaded();
+  const query = { ...PERIOD, zone: "Pacific/Auckland", queue: "support", service_level: "10", time: "business" };
+  await sue.compare(api, "queues", query);
+  return page.url();
+}
+
+/** A colleague opens the link on a phone, in German and in another zone. */
+async function sharedLink(sue, address) {
+  const options = { locale: "de", timezoneId: "America/Lima", viewport: { width: 360, height: 760 } };
+  const page = await (await sue.page.context().browser().newContext(options)).newPage();
+  await page.goto(address);
+  await page.getByLabel("Name").fill("sue");
+  await page.getByLabel("Passwort").fill(PASSWORD);
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Eingereiht" }).first().hover();
+  await page.getByRole("tooltip").getByText("Begonnene Wartevorgänge").waitFor();
+  await page.mouse.move(0, 0);
+  const digits = async (one) =>
+    (await one.locator(".report-tiles .value").allTextContents()).map((text) => text.replace(/\D/g, ""));
+  assert.deepEqual(await digits(page), await digits(sue.page));
+  assert.ok(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth), "the page fits a phone");
+  await look(page, "reports-phone");
+  await page.close();
+}
+
+async function states(sue, node) {
+  const { page } = sue;
+  const shows = async (query, text) => {
+    await page.goto(`${node.staff}/reports?${query}`);
+    await page.getByText(text).waitFor();
+  };
+  await shows("from=2001-01-01&to=2001-01-31", "No activity in this period");
+  await shows("from=2001-01-31&to=2001-01-01", "The last day is before the first day");
+  await shows("zone=Mars/Olympus", "unknown time zone");
+  await shows("unit=elsewhere", "You do not have access");
+
+  // This node is healthy and at level 3, so the remaining responses are simulated.
+  const reports = /\/v1\/statistics\?/;
+  await page.route(reports, (route) => route.fulfill({ status: 409, json: { code: "level_too_low" } }));
+  await shows("", "add a [reports] section");
+  await page.route(reports, (route) => route.fulfill({ status: 503, json: { code: "busy" } }));
+  await shows("", "This page keeps trying");
+  await page.route(reports, async (route) => {
+    await route.fulfill({ json: { ...(await (await route.fetch()).json()), backfilling: true } });
+  });
+  await page.getByText("Earlier conversations are still being added").waitFor();
+  await page.getByText("The last 15 minutes are provisional").waitFor();
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+}
+
+async function agentView(ann, node) {
+  await ann.open(node.staff, "ann", PASSWORD, { ...PERIOD, tab: "queues", agent: "ben" });
+  assert.deepEqual(await ann.page.locator(".report-tabs a").allTextContents(), ["My figures", "Satisfaction"]);
+  assert.deepEqual(await ann.card("Agent performance").getByRole("rowheader").allTextContents(), ["Ann"]);
+  await ann.compare(await Api.signIn(node.staff, "ann", PASSWORD), "agents", PERIOD);
+  await ann.page.getByRole("button", { name: "Download" }).click();
+  await ann.page.getByRole("button", { name: "Agent table: CSV" }).waitFor();
+  assert.equal(await ann.page.getByRole("button", { name: "Conversations: CSV" }).count(), 0);
+  await look(ann.page, "reports-agent");
+}
+
+async function wallboard({ page }, node, api) {
+  await page.goto(`${node.staff}/watch/wall`);
+  const shown = (metric) => page.locator(`.today [data-metric="${metric}"] dd`).textContent();
+  let metrics;
+  await until("the wallboard shows today's report", 30_000, async () => {
+    const offered = Number(await shown("offered"));
+    ({ metrics } = (await api.report({ from: daysAgo(0), to: daysAgo(0) })).total);
+    return offered > 0 && offered === metrics.offered;
+  });
+  for (const metric of ["answered", "service_level", "asa"]) {
+    assertShows((await shown(metric)).split(", ")[0], metrics[metric], `the wallboard's ${metric}`);
+  }
+  await look(page, "reports-wallboard");
+}
+
+const flags = ["--sample-conversations", "500", "--sample-days", "9"];
+await withSampleData(process.argv[2] ?? "../../target/debug/holdfast", flags, (node, api) =>
+  withBrowser("reports", async (person) => {
+    // Just after midnight, the sample data has nothing for today.
+    await (await Caller.come(node, "Kim", "Is anyone there?", { service: "billing" })).leave();
+    const sue = new ReportsPage(await person(), "Sue");
+    await sue.open(node.staff, "sue", PASSWORD, PERIOD);
+    await everyTab(sue, api);
+    await overview(sue, api);
+    await downloads(sue, api);
+    await drillDown(sue, api);
+    await sharedLink(sue, await choices(sue, api));
+    await states(sue, node);
+    const ann = new ReportsPage(await person(), "Ann");
+    await agentView(ann, node);
+    await wallboard(sue, node, api);
+    assert.deepEqual([...sue.errors, ...ann.errors], []);
+    console.log("reports: ok");
+  }),
+);
