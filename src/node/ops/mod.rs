@@ -11,6 +11,7 @@ mod probes;
 mod problem;
 mod replay;
 mod responses;
+pub mod statistics;
 #[cfg(test)]
 mod tests;
 
@@ -149,6 +150,7 @@ fn admin_routes() -> Router<Ops> {
         .merge(cluster::routes())
         .merge(replay::routes())
         .merge(channels::routes())
+        .merge(statistics::routes())
 }
 
 fn configuration_api() -> (Router<Ops>, OpenApi) {

@@ -100,12 +100,12 @@ fn period(uri: &Uri) -> Result<(Time, Time), Problem> {
     })
 }
 
-fn parameter(uri: &Uri, name: &str) -> Option<String> {
+pub(super) fn parameter(uri: &Uri, name: &str) -> Option<String> {
     let mut all = form_urlencoded::parse(uri.query()?.as_bytes());
     all.find(|(known, _)| known == name).map(|(_, value)| value.into_owned())
 }
 
-fn malformed(detail: &str) -> Problem {
+pub(super) fn malformed(detail: &str) -> Problem {
     Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "malformed_field", detail)
 }
 

@@ -11,7 +11,7 @@ use holdfast_core::types::{AgentId, JournalId};
 use super::{Days, Position};
 
 /// Working days per step. One has up to 96 interval rows.
-const RUNS_PER_STEP: usize = 500;
+const RUNS_PER_STEP: usize = 100;
 /// Agents per step. Each takes about 40 small reads.
 const AGENTS_PER_STEP: usize = 25;
 
