@@ -1,1 +1,18 @@
 //! The embedded full-text index. It has no chat logic.
+//!
+//! One tokenizer serves documents, queries and snippets. A [`Writer`] opens the index and replaces whole
+//! [`Document`]s, and an [`Index`] answers a [`Request`] with ids, newest first. The index stores no text, so
+//! the caller supplies the text again for [`excerpts`].
+
+mod index;
+mod phone;
+mod query;
+mod request;
+mod snippets;
+mod tokens;
+
+pub use index::{Discarded, Document, Index, IndexError, Opened, Writer};
+pub use phone::PhoneTerms;
+pub use query::{Query, QueryError};
+pub use request::{Filter, Hit, Id, PAGE_HITS, Page, Request};
+pub use snippets::{Excerpts, Part, Snippet, excerpts};

@@ -1,0 +1,110 @@
+//! Opens the index in a directory, and replaces one that cannot be used.
+
+use std::fs::{self, File, TryLockError};
+use std::path::Path;
+
+use serde::{Deserialize, Serialize};
+use tantivy::directory::MmapDirectory;
+use tantivy::{IndexSettings, TantivyError};
+
+use super::schema::{FORMAT, schema};
+use super::{IndexError, guarded};
+
+const LOCK_FILE: &str = "search.lock";
+/// Tantivy's list of segments, which also holds the payload.
+const META_FILE: &str = "meta.json";
+/// Tantivy's list of its own files.
+const MANAGED_FILE: &str = ".managed.json";
+
+/// Why an existing index was replaced with an empty one.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Discarded {
+    #[error("it is damaged: {0}")]
+    Damaged(String),
+    #[error("it has another format")]
+    OtherFormat,
+    #[error("it belongs to another cluster")]
+    OtherOwner,
+}
+
+/// What each commit stores.
+#[derive(Serialize, Deserialize)]
+pub struct Label {
+    pub format: u32,
+    pub owner: String,
+    pub payload: String,
+}
+
+/// Locks the directory until the file is closed.
+pub fn lock(directory: &Path) -> Result<File, IndexError> {
+    fs::create_dir_all(directory)?;
+    let file = File::options().create(true).append(true).open(directory.join(LOCK_FILE))?;
+    match file.try_lock() {
+        Ok(()) => Ok(file),
+        Err(TryLockError::WouldBlock) => Err(IndexError::Locked),
+        Err(TryLockError::Error(error)) => Err(error.into()),
+    }
+}
+
+pub fn has_index(directory: &Path) -> bool {
+    directory.join(META_FILE).exists()
+}
+
+/// The index and its payload, after verifying every checksum. `None` if nothing was ever committed.
+pub fn existing(directory: &Path, owner: &str) -> Result<Option<(tantivy::Index, String)>, Discarded> {
+    if !has_index(directory) {
+        return Ok(None);
+    }
+    let damaged = |error: IndexError| match error {
+        IndexError::Engine(TantivyError::IncompatibleIndex(_)) => Discarded::OtherFormat,
+        other => Discarded::Damaged(other.to_string()),
+    };
+    let (index, label) = guarded(|| {
+        let index = tantivy::Index::open_in_dir(directory)?;
+        let label = index.load_metas()?.payload;
+        Ok((index, label))
+    })
+    .map_err(damaged)?;
+    let Some(label) = label else { return Ok(None) };
+    let label: Label = serde_json::from_str(&label).map_err(|_| Discarded::OtherFormat)?;
+    if label.format != FORMAT || index.schema() != schema() {
+        return Err(Discarded::OtherFormat);
+    }
+    if label.owner != owner {
+        return Err(Discarded::OtherOwner);
+    }
+    guarded(|| verify(&index, directory)).map_err(damaged)?;
+    Ok(Some((index, label.payload)))
+}
+
+fn verify(index: &tantivy::Index, directory: &Path) -> Result<(), IndexError> {
+    // Tantivy verifies only the files on its list.
+    if !directory.join(MANAGED_FILE).exists() || !index.validate_checksum()?.is_empty() {
+        return Err(IndexError::Damaged);
+    }
+    for segment in index.searchable_segments()? {
+        tantivy::SegmentReader::open(&segment)?;
+    }
+    Ok(())
+}
+
+/// Creates an empty index. It deletes only the files of an index, in case the directory holds other data.
+pub fn create(directory: &Path) -> Result<tantivy::Index, IndexError> {
+    for entry in fs::read_dir(directory)? {
+        let entry = entry?;
+        if entry.file_name().to_str().is_some_and(is_index_file) {
+            fs::remove_file(entry.path())?;
+        }
+    }
+    let settings = IndexSettings { docstore_compress_dedicated_thread: false, ..IndexSettings::default() };
+    let files = MmapDirectory::open(directory).map_err(TantivyError::from)?;
+    Ok(tantivy::Index::create(files, schema(), settings)?)
+}
+
+fn is_index_file(name: &str) -> bool {
+    const EXTENSIONS: [&str; 8] = ["idx", "pos", "term", "store", "fast", "fieldnorm", "del", "temp"];
+    let is_segment = |id: &str| id.len() == 32 && id.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let is_segment_file = name.split('.').next().is_some_and(is_segment)
+        && name.rsplit('.').next().is_some_and(|extension| EXTENSIONS.contains(&extension));
+    is_segment_file || name == META_FILE || name == MANAGED_FILE
+}

@@ -1,0 +1,144 @@
+//! The index on disk. All functions here block.
+
+mod directory;
+mod doc_set;
+mod matching;
+mod schema;
+mod writer;
+
+use std::collections::HashSet;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+
+use tantivy::columnar::ColumnValues;
+use tantivy::schema::IndexRecordOption;
+use tantivy::{DocSet as _, IndexReader, SegmentReader, TERMINATED, Term};
+
+pub use self::directory::Discarded;
+pub use self::schema::Document;
+use self::schema::{Column, EXACT, ID_HIGH, ID_LOW, TIME, VERSION, id_term};
+pub use self::writer::{Opened, Writer};
+use crate::{Hit, Id, PAGE_HITS, Page, Request};
+
+/// Why an operation on the index failed.
+#[derive(Debug, thiserror::Error)]
+pub enum IndexError {
+    #[error("another process uses the search index; each node needs its own directory")]
+    Locked,
+    #[error("cannot access the search index: {0}")]
+    Io(#[from] std::io::Error),
+    #[error("the search index failed: {0}")]
+    Engine(#[from] tantivy::TantivyError),
+    #[error("the search index contains invalid data")]
+    Damaged,
+}
+
+/// Searches the last commit. Clones share one reader.
+#[derive(Clone)]
+pub struct Index {
+    reader: IndexReader,
+}
+
+impl Index {
+    /// One page of the matching documents, newest first.
+    ///
+    /// # Errors
+    /// If the index cannot be read.
+    pub fn search(&self, request: &Request) -> Result<Page, IndexError> {
+        guarded(|| {
+            let mut collector = Collector::new(request);
+            for segment in self.reader.searcher().segment_readers() {
+                collector.collect(segment)?;
+            }
+            Ok(collector.finish())
+        })
+    }
+
+    /// The version of a document, if it is in the index.
+    fn version(&self, id: &Id) -> Result<Option<u64>, IndexError> {
+        let term = Term::from_field_bytes(EXACT, &id_term(id));
+        for segment in self.reader.searcher().segment_readers() {
+            let postings = segment.inverted_index(EXACT)?.read_postings(&term, IndexRecordOption::Basic)?;
+            let Some(mut postings) = postings else { continue };
+            while postings.doc() != TERMINATED && segment.is_deleted(postings.doc()) {
+                postings.advance();
+            }
+            if postings.doc() != TERMINATED {
+                return Ok(Some(column(segment, &VERSION)?.get_val(postings.doc())));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// Tantivy trusts its files, and can panic if one has changed on disk.
+fn guarded<T>(work: impl FnOnce() -> Result<T, IndexError>) -> Result<T, IndexError> {
+    catch_unwind(AssertUnwindSafe(work)).unwrap_or(Err(IndexError::Damaged))
+}
+
+fn column(segment: &SegmentReader, column: &Column) -> tantivy::Result<Arc<dyn ColumnValues<u64>>> {
+    Ok(segment.fast_fields().u64(column.name)?.first_or_default_col(0))
+}
+
+/// Counts the matches and keeps the first ones after the cursor.
+struct Collector<'a> {
+    request: &'a Request,
+    ids: Option<HashSet<Id>>,
+    limit: usize,
+    total: u64,
+    hits: Vec<Hit>,
+    /// The best hit that is known not to fit on the page.
+    overflow: Option<Hit>,
+}
+
+impl<'a> Collector<'a> {
+    fn new(request: &'a Request) -> Self {
+        let ids = request.ids.as_ref().map(|ids| ids.iter().copied().collect());
+        let limit = request.limit.clamp(1, PAGE_HITS);
+        Self { request, ids, limit, total: 0, hits: Vec::new(), overflow: None }
+    }
+
+    fn collect(&mut self, segment: &SegmentReader) -> tantivy::Result<()> {
+        let request = self.request;
+        let times = column(segment, &TIME)?;
+        let (from, to) = (request.from.unwrap_or(0), request.to.unwrap_or(u64::MAX));
+        if times.max_value() < from || times.min_value() >= to {
+            return Ok(());
+        }
+        let (high, low) = (column(segment, &ID_HIGH)?, column(segment, &ID_LOW)?);
+        for doc in matching::matching(segment, request)?.iter().filter(|doc| !segment.is_deleted(*doc)) {
+            let time = times.get_val(doc);
+            if (from..to).contains(&time) {
+                let id = (u128::from(high.get_val(doc)) << 64) | u128::from(low.get_val(doc));
+                self.push(Hit { time, id: id.to_be_bytes() });
+            }
+        }
+        Ok(())
+    }
+
+    fn push(&mut self, hit: Hit) {
+        if self.request.excluded == Some(hit.id) || self.ids.as_ref().is_some_and(|ids| !ids.contains(&hit.id)) {
+            return;
+        }
+        self.total += 1;
+        if self.request.after.is_none_or(|after| hit > after) && self.overflow.is_none_or(|worst| hit < worst) {
+            self.hits.push(hit);
+            if self.hits.len() >= self.limit + PAGE_HITS {
+                self.trim();
+            }
+        }
+    }
+
+    fn trim(&mut self) {
+        if self.hits.len() > self.limit {
+            self.overflow = Some(*self.hits.select_nth_unstable(self.limit).1);
+            self.hits.truncate(self.limit);
+        }
+    }
+
+    fn finish(mut self) -> Page {
+        self.trim();
+        self.hits.sort_unstable();
+        Page { hits: self.hits, total: self.total, more: self.overflow.is_some() }
+    }
+}

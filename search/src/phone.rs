@@ -1,0 +1,61 @@
+//! Finds text that could be a phone number. The caller decides which terms it stands for.
+
+use std::ops::{Range, RangeInclusive};
+
+use crate::tokens::digit;
+
+/// Maps a possible phone number, as ASCII digits with an optional leading `+`, to its terms. Two numbers match
+/// if they share a term.
+pub type PhoneTerms<'a> = &'a dyn Fn(&str) -> Vec<String>;
+
+/// E.164 allows 15 digits, which may follow a dialing prefix.
+const DIGITS: RangeInclusive<usize> = 7..=18;
+
+/// The most characters between two digits, as in `) - `.
+const GAP: usize = 4;
+
+pub struct Number {
+    /// Its bytes in the text.
+    pub source: Range<usize>,
+    pub terms: Vec<String>,
+}
+
+/// The phone numbers in a text, in order.
+pub fn numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
+    let (mut found, mut from) = (Vec::new(), 0);
+    while let Some(offset) = text[from..].find(|c| digit(c).is_some()) {
+        let before = &text[from..from + offset];
+        let (digits, length) = digits_at(&text[from + offset..]);
+        let end = from + offset + length;
+        let is_in_word = before.ends_with(|c: char| c.is_ascii_alphabetic());
+        if DIGITS.contains(&digits.len()) && !is_in_word {
+            let before = before.strip_suffix('(').unwrap_or(before);
+            let (before, number) = match before.strip_suffix(['+', '＋']) {
+                Some(before) => (before, format!("+{digits}")),
+                None => (before, digits),
+            };
+            found.push(Number { source: from + before.len()..end, terms: phones(&number) });
+        }
+        from = end;
+    }
+    found.retain(|number| !number.terms.is_empty());
+    found
+}
+
+/// The digits of the number with which `text` starts, and its length in bytes.
+fn digits_at(text: &str) -> (String, usize) {
+    let (mut digits, mut end, mut gap) = (String::new(), 0, 0);
+    for (at, c) in text.char_indices() {
+        if let Some(digit) = digit(c) {
+            digits.push(digit);
+            (end, gap) = (at + c.len_utf8(), 0);
+            continue;
+        }
+        gap += 1;
+        let groups = matches!(c, ' ' | '-' | '.' | '/' | '(' | ')' | '\u{a0}' | '\u{2010}'..='\u{2015}');
+        if !groups || gap > GAP || text[at..].starts_with(". ") {
+            break;
+        }
+    }
+    (digits, end)
+}

@@ -1,0 +1,161 @@
+//! The query syntax: words, `prefix*` and `"phrases"`, all of which must match. There are no operators or field
+//! names, so punctuation never causes an error.
+
+use serde::{Deserialize, Serialize};
+
+use crate::phone::{self, PhoneTerms};
+use crate::tokens::{Kind, Token, Tokens};
+
+const QUERY_CHARACTERS: usize = 1_000;
+/// A run of characters in a script without spaces counts as one term.
+const QUERY_TERMS: usize = 64;
+const PREFIX_CHARACTERS: usize = 2;
+
+const QUOTES: [char; 8] = ['"', '“', '”', '„', '‟', '«', '»', '＂'];
+
+/// A parsed query. Its debug output omits the text, which must not be logged.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Query {
+    pub(crate) clauses: Vec<Clause>,
+}
+
+/// Why a query is invalid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum QueryError {
+    #[error("must contain a letter or a digit")]
+    Empty,
+    #[error("must have at most {QUERY_CHARACTERS} characters")]
+    TooLong,
+    #[error("must have at most {QUERY_TERMS} words and numbers")]
+    TooManyTerms,
+    #[error("must have at least {PREFIX_CHARACTERS} letters or digits before each *")]
+    ShortPrefix,
+}
+
+/// Matches if all phrases do, or one of the phone terms.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Clause {
+    pub phrases: Vec<Phrase>,
+    pub phones: Vec<String>,
+}
+
+/// One or more terms at fixed distances.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Phrase {
+    pub terms: Vec<Term>,
+}
+
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Term {
+    pub text: String,
+    /// Its distance from the first term of the phrase.
+    pub offset: u32,
+    /// Only the last term of a phrase can be a prefix.
+    pub is_prefix: bool,
+}
+
+impl Query {
+    /// Parses what a user typed.
+    ///
+    /// # Errors
+    /// If there is nothing to search for, or the query exceeds a limit.
+    pub fn parse(text: &str, phones: PhoneTerms<'_>) -> Result<Self, QueryError> {
+        if text.chars().nth(QUERY_CHARACTERS).is_some() {
+            return Err(QueryError::TooLong);
+        }
+        if count_terms(&Tokens::of(text)) > QUERY_TERMS {
+            return Err(QueryError::TooManyTerms);
+        }
+        let sections: Vec<&str> = text.split(QUOTES).collect();
+        let mut clauses = Vec::new();
+        for (index, section) in sections.iter().enumerate() {
+            // The last section follows either a closing quote or an unmatched one.
+            if index % 2 == 1 && index + 1 < sections.len() {
+                clauses.extend(quoted(section, phones));
+            } else {
+                clauses.extend(unquoted(section, phones)?);
+            }
+        }
+        if clauses.is_empty() { Err(QueryError::Empty) } else { Ok(Self { clauses }) }
+    }
+}
+
+impl std::fmt::Debug for Query {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "Query({} clauses)", self.clauses.len())
+    }
+}
+
+impl Term {
+    pub fn matches(&self, token: &str) -> bool {
+        if self.is_prefix { token.starts_with(&self.text) } else { token == self.text }
+    }
+}
+
+fn count_terms(tokens: &Tokens) -> usize {
+    let pairs = tokens.list().iter().filter(|token| token.kind == Kind::Pair).count();
+    // A run of n characters has n - 1 pairs.
+    tokens.list().len() - 2 * pairs
+}
+
+fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
+    let phrase = phrase(&Tokens::of(text))?;
+    let whole = phone::numbers(text, phones).into_iter().find(|number| number.source.len() == text.trim().len());
+    Some(Clause { phrases: vec![phrase], phones: whole.map(|number| number.terms).unwrap_or_default() })
+}
+
+fn unquoted(text: &str, phones: PhoneTerms<'_>) -> Result<Vec<Clause>, QueryError> {
+    let plain = |phrase| Clause { phrases: vec![phrase], phones: Vec::new() };
+    let (mut clauses, mut from) = (Vec::new(), 0);
+    for number in phone::numbers(text, phones) {
+        let (before, after) = (&text[..number.source.start], &text[number.source.end..]);
+        let is_in_word = |rest: Option<&str>| {
+            rest.is_some_and(|rest| rest.contains(|c: char| c.is_alphanumeric() || c == '*'))
+        };
+        if is_in_word(before.rsplit(char::is_whitespace).next())
+            || is_in_word(after.split(char::is_whitespace).next())
+        {
+            continue;
+        }
+        clauses.extend(words(&before[from..])?.into_iter().map(plain));
+        from = number.source.end;
+        clauses.push(Clause { phrases: words(&text[number.source])?, phones: number.terms });
+    }
+    clauses.extend(words(&text[from..])?.into_iter().map(plain));
+    Ok(clauses)
+}
+
+fn words(text: &str) -> Result<Vec<Phrase>, QueryError> {
+    text.split_whitespace().filter_map(|text| word(text).transpose()).collect()
+}
+
+fn word(text: &str) -> Result<Option<Phrase>, QueryError> {
+    let tokens = Tokens::of(text);
+    let (Some(mut phrase), Some(last)) = (phrase(&tokens), tokens.list().last()) else { return Ok(None) };
+    // Characters and pairs already match anywhere in a run, so a star after them changes nothing.
+    if last.kind == Kind::Word && text[last.source.end..].starts_with(['*', '＊']) {
+        if phrase.terms.iter().map(|term| term.text.chars().count()).sum::<usize>() < PREFIX_CHARACTERS {
+            return Err(QueryError::ShortPrefix);
+        }
+        if let Some(term) = phrase.terms.last_mut() {
+            term.is_prefix = true;
+        }
+    }
+    Ok(Some(phrase))
+}
+
+/// The phrase of all tokens, except the characters that a pair covers.
+fn phrase(tokens: &Tokens) -> Option<Phrase> {
+    let list = tokens.list();
+    let is_pair = |index: Option<usize>| index.and_then(|at| list.get(at)).is_some_and(|it| it.kind == Kind::Pair);
+    let is_needed = |(index, token): &(usize, &Token)| {
+        token.kind != Kind::Character || !(is_pair(index.checked_sub(1)) || is_pair(Some(index + 1)))
+    };
+    let term = |(_, token): (usize, &Token)| Term {
+        text: tokens.text(token).to_owned(),
+        offset: token.position,
+        is_prefix: false,
+    };
+    let terms: Vec<Term> = list.iter().enumerate().filter(is_needed).map(term).collect();
+    (!terms.is_empty()).then_some(Phrase { terms })
+}

@@ -1,0 +1,113 @@
+//! The tokenizer. Changing its output requires a new index format.
+
+mod fold;
+
+use std::ops::Range;
+
+use self::fold::Class;
+pub use self::fold::{digit, extends_cluster};
+
+/// A longer word is cut, in documents and queries alike.
+const WORD_BYTES: usize = 128;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A run of letters or of digits.
+    Word,
+    /// One character of a script without word boundaries.
+    Character,
+    /// Two adjacent characters of such a script, at the position of the first.
+    Pair,
+}
+
+#[derive(Clone, Debug)]
+pub struct Token {
+    pub kind: Kind,
+    pub position: u32,
+    /// Its bytes in the original text.
+    pub source: Range<usize>,
+    /// Its bytes in the folded text.
+    folded: Range<usize>,
+}
+
+/// The tokens of one text, ordered by position. Reusing a value avoids allocations.
+#[derive(Clone, Debug, Default)]
+pub struct Tokens {
+    list: Vec<Token>,
+    folded: String,
+    /// The class of the previous character.
+    class: Class,
+}
+
+impl Tokens {
+    pub fn of(text: &str) -> Self {
+        let mut tokens = Self::default();
+        tokens.read(text);
+        tokens
+    }
+
+    /// Replaces the tokens with those of `text`.
+    pub fn read(&mut self, text: &str) {
+        self.list.clear();
+        self.folded.clear();
+        self.class = Class::Separator;
+        let (bytes, mut start) = (text.as_bytes(), 0);
+        while let Some(&byte) = bytes.get(start) {
+            let is_plain = byte.is_ascii() && bytes.get(start + 1).is_none_or(u8::is_ascii);
+            let end = if is_plain { start + 1 } else { cluster_end(text, start) };
+            if end == start + 1 {
+                let (c, class) = fold::ascii(byte);
+                self.push(c, class, start..end);
+            } else {
+                fold::cluster(&text[start..end], |c, class| self.push(c, class, start..end));
+            }
+            start = end;
+        }
+    }
+
+    pub fn list(&self) -> &[Token] {
+        &self.list
+    }
+
+    pub fn text(&self, token: &Token) -> &str {
+        &self.folded[token.folded.clone()]
+    }
+
+    #[inline]
+    fn push(&mut self, c: char, class: Class, source: Range<usize>) {
+        let continues = std::mem::replace(&mut self.class, class) == class;
+        match (class, self.list.last_mut().filter(|_| continues)) {
+            (Class::Separator, _) => {}
+            (Class::Letter | Class::Digit, None) => self.start(Kind::Word, c, source),
+            (Class::Letter | Class::Digit, Some(word)) => {
+                word.source.end = source.end;
+                if word.folded.len() < WORD_BYTES {
+                    self.folded.push(c);
+                    word.folded.end = self.folded.len();
+                }
+            }
+            (Class::Unspaced, previous) => {
+                let pair = previous.map(|first| Token {
+                    kind: Kind::Pair,
+                    position: first.position,
+                    source: first.source.start..source.end,
+                    folded: first.folded.start..first.folded.end + c.len_utf8(),
+                });
+                self.list.extend(pair);
+                self.start(Kind::Character, c, source);
+            }
+        }
+    }
+
+    fn start(&mut self, kind: Kind, c: char, source: Range<usize>) {
+        let position = self.list.last().map_or(0, |last| last.position + 1);
+        let from = self.folded.len();
+        self.folded.push(c);
+        self.list.push(Token { kind, position, source, folded: from..self.folded.len() });
+    }
+}
+
+fn cluster_end(text: &str, start: usize) -> usize {
+    let next = text[start..].char_indices().skip(1).find(|(_, c)| !extends_cluster(*c));
+    next.map_or(text.len(), |(offset, _)| start + offset)
+}
