@@ -100,7 +100,8 @@ fn count_terms(tokens: &Tokens) -> usize {
 
 fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
     let phrase = phrase(&Tokens::of(text))?;
-    let whole = phone::numbers(text, phones).into_iter().find(|number| number.source.len() == text.trim().len());
+    let whole =
+        phone::numbers(text, phones).into_iter().find(|number| number.source.len() == text.trim().len());
     Some(Clause { phrases: vec![phrase], phones: whole.map(|number| number.terms).unwrap_or_default() })
 }
 
@@ -147,7 +148,8 @@ fn word(text: &str) -> Result<Option<Phrase>, QueryError> {
 /// The phrase of all tokens, except the characters that a pair covers.
 fn phrase(tokens: &Tokens) -> Option<Phrase> {
     let list = tokens.list();
-    let is_pair = |index: Option<usize>| index.and_then(|at| list.get(at)).is_some_and(|it| it.kind == Kind::Pair);
+    let is_pair =
+        |index: Option<usize>| index.and_then(|at| list.get(at)).is_some_and(|it| it.kind == Kind::Pair);
     let is_needed = |(index, token): &(usize, &Token)| {
         token.kind != Kind::Character || !(is_pair(index.checked_sub(1)) || is_pair(Some(index + 1)))
     };

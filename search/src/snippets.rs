@@ -72,7 +72,10 @@ pub fn excerpts<'a>(
     }
     for (index, clause) in query.clauses.iter().enumerate() {
         let has = |phrase| {
-            found.iter().flat_map(|passage| &passage.matches).any(|it| (it.clause, it.phrase) == (index, phrase))
+            found
+                .iter()
+                .flat_map(|passage| &passage.matches)
+                .any(|it| (it.clause, it.phrase) == (index, phrase))
         };
         if !(0..clause.phrases.len()).all(|phrase| has(Some(phrase))) {
             has(None).then_some(())?;
@@ -123,7 +126,11 @@ fn choose(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
     let mut windows: Vec<(usize, Range<usize>)> = Vec::new();
     for clause in 0..clauses {
         let mut starts = found.iter().enumerate().flat_map(|(index, passage)| {
-            passage.matches.iter().filter(move |it| it.clause == clause).map(move |it| (index, it.source.start))
+            passage
+                .matches
+                .iter()
+                .filter(move |it| it.clause == clause)
+                .map(move |it| (index, it.source.start))
         });
         let is_shown = |(index, start): (usize, usize)| {
             windows.iter().any(|(passage, window)| *passage == index && window.contains(&start))

@@ -33,6 +33,12 @@ impl<'a> Policy<'a> {
         }
     }
 
+    /// The region of phone numbers that have no country code.
+    #[must_use]
+    pub const fn phone_region(&self) -> Option<&'a str> {
+        self.phone_region
+    }
+
     /// The identifiers in a conversation's attributes and signed identity, strongest first. A value that
     /// identifies nobody is skipped.
     #[must_use]

@@ -5,6 +5,7 @@
 //! |---|---|
 //! | [`event`], [`input`], [`refusal`] | All events, inputs and rejections |
 //! | [`content`] | The structured part of a message |
+//! | [`amendments`] | The final text of messages that were edited or deleted |
 //! | `properties` | What other modules need to know about each kind of act and event |
 //! | `sanitize` | Normalizes, validates and masks an act |
 //! | `decide` | Decides an input |
@@ -16,6 +17,7 @@
 //! a journal of an early release may end within one. The rules are therefore level-triggered: in that case
 //! [`Session::next_wake`] is due immediately, and one [`input::Input::Clock`] completes the decision.
 
+pub mod amendments;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod apply;
 pub mod content;

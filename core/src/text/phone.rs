@@ -23,6 +23,13 @@ pub fn e164(typed: &str, region: Option<&str>) -> Option<String> {
         .then(|| number.format_as(PhoneNumberFormat::E164).into_owned())
 }
 
+/// The digits of an E.164 number after its country code.
+#[must_use]
+pub fn without_country_code(number: &str) -> Option<&str> {
+    let country = PHONE_NUMBER_UTIL.parse(number, None).ok()?.country_code;
+    number.strip_prefix(&format!("+{country}"))
+}
+
 /// The E.164 form of a number to which a message is sent. Providers write the country code without a plus sign,
 /// so a number that is not in use in `region` is also tried in that form.
 #[must_use]

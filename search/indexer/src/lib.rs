@@ -1,1 +1,21 @@
 //! Keeps the search index up to date with the journals.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `text` | The searchable text of conversations and items, for both the index and snippets |
+//! | `document` | Documents and their filter keys |
+//! | `handle` | Starts and stops the task, and answers searches |
+//! | `task` | Follows the change feed, rebuilds the index and runs the nightly work |
+//! | `progress` | The task's position, which each commit stores |
+//! | `apply` | Reads changed conversations and items, and replaces their documents |
+
+mod apply;
+mod document;
+mod handle;
+mod progress;
+mod task;
+mod text;
+
+pub use document::{Key, Kind, conversation_document, state_filter};
+pub use handle::{Found, Indexer, Options, Search, SearchError, Status};
+pub use text::{conversation_excerpts, item_excerpts, parse_query};

@@ -69,7 +69,8 @@ fn with_phrase(field: &InvertedIndexReader, phrase: &Phrase, mut candidates: Doc
     if before.is_empty() || candidates.is_empty() {
         return Ok(candidates);
     }
-    let mut sequence = Sequence::new(field, if last.is_prefix { before } else { &phrase.terms }, last.offset)?;
+    let mut sequence =
+        Sequence::new(field, if last.is_prefix { before } else { &phrase.terms }, last.offset)?;
     if last.is_prefix {
         return followed_by_prefix(field, &mut sequence, last, &candidates);
     }
@@ -91,7 +92,8 @@ fn followed_by_prefix(
     }
     let (mut docs, mut positions) = (candidates.cleared(), Vec::new());
     expand(field, prefix, |info| {
-        let mut postings = field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
+        let mut postings =
+            field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
         while postings.doc() != TERMINATED {
             let doc = postings.doc();
             positions.clear();
@@ -147,7 +149,8 @@ impl Sequence {
         let mut opened = Vec::new();
         for term in terms {
             expand(field, term, |info| {
-                let postings = field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
+                let postings =
+                    field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
                 opened.push((postings, last_offset.saturating_sub(term.offset)));
                 Ok(())
             })?;

@@ -117,11 +117,14 @@ impl<'a> Collector<'a> {
     }
 
     fn push(&mut self, hit: Hit) {
-        if self.request.excluded == Some(hit.id) || self.ids.as_ref().is_some_and(|ids| !ids.contains(&hit.id)) {
+        if self.request.excluded == Some(hit.id)
+            || self.ids.as_ref().is_some_and(|ids| !ids.contains(&hit.id))
+        {
             return;
         }
         self.total += 1;
-        if self.request.after.is_none_or(|after| hit > after) && self.overflow.is_none_or(|worst| hit < worst) {
+        if self.request.after.is_none_or(|after| hit > after) && self.overflow.is_none_or(|worst| hit < worst)
+        {
             self.hits.push(hit);
             if self.hits.len() >= self.limit + PAGE_HITS {
                 self.trim();

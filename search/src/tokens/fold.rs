@@ -122,7 +122,8 @@ fn classify(c: char, previous: Class) -> (char, Class) {
 }
 
 fn keeps_marks(base: char) -> bool {
-    is_letter(base) && ![Script::Latin, Script::Greek, Script::Arabic, Script::Hebrew].contains(&SCRIPTS.get(base))
+    is_letter(base)
+        && ![Script::Latin, Script::Greek, Script::Arabic, Script::Hebrew].contains(&SCRIPTS.get(base))
 }
 
 fn is_unspaced(c: char) -> bool {

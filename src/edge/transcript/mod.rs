@@ -1,7 +1,6 @@
 //! Transcripts: a session's events as one reader may see them, streamed page by page, so that 100,000 events never are in
 //! memory at once. JSON or the XML of classic chat servers. Never decides what the reader may see.
 
-mod amendments;
 pub mod csv;
 pub mod xml;
 
@@ -15,7 +14,6 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream;
 
-use self::amendments::Amendments;
 use super::ApiState;
 use super::api::stream::Reader;
 use super::http::Params;
@@ -24,6 +22,7 @@ use crate::json::enums::SessionState;
 use crate::json::errors::Problem;
 use crate::json::event::EventJson;
 use crate::limits::PAGE_EVENTS;
+use crate::session::amendments::Amendments;
 use crate::session::event::{Event, EventKind};
 use crate::shard::api::EventPage;
 use crate::types::{Seq, SessionId};

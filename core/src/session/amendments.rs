@@ -1,5 +1,5 @@
-//! The edits and unsends of a channel's customer. They follow the message that they change, so a transcript
-//! collects them before it writes anything. The event feed shows the events unchanged.
+//! The edits and unsends of a channel's customer. They follow the message that they change, so transcripts
+//! and the search index collect them first. The event feed shows the events unchanged.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,6 +15,7 @@ const TEXT_BYTES: usize = 16 << 20;
 pub struct Amendments {
     edited: BTreeMap<Seq, String>,
     unsent: BTreeSet<Seq>,
+    retracted: BTreeSet<Seq>,
     bytes: usize,
 }
 
@@ -26,9 +27,16 @@ impl Amendments {
                 let replaced = self.edited.insert(edit.seq, edit.text.clone());
                 self.bytes = self.bytes + edit.text.len() - replaced.map_or(0, |text| text.len());
             }
-            EventKind::MessageDeleted(deleted) if !deleted.retracted => self.unsent.extend([deleted.seq]),
+            EventKind::MessageDeleted(deleted) if deleted.retracted => self.retracted.extend([deleted.seq]),
+            EventKind::MessageDeleted(deleted) => self.unsent.extend([deleted.seq]),
             _ => {}
         }
+    }
+
+    /// Whether an agent retracted this message. A staff transcript still shows it.
+    #[must_use]
+    pub fn is_retracted(&self, seq: Seq) -> bool {
+        self.retracted.contains(&seq)
     }
 
     /// The event as the transcript shows it; `None` if it holds unsent text.

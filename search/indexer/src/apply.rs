@@ -1,0 +1,269 @@
+//! Reads changed conversations and items, and replaces their documents.
+
+use std::sync::Arc;
+
+use futures_util::future::join_all;
+use holdfast_core::center::Center;
+use holdfast_core::contact::Item;
+use holdfast_core::session::event::{Event, EventKind};
+use holdfast_core::shard::api::background::{Journal, JournalSource, SourceError};
+use holdfast_core::store::changes::{Change, ChangeState, Listed, Subject};
+use holdfast_core::store::contacts::{ContactReader, Hasher};
+use holdfast_core::types::{JournalId, Seq, SessionId, Time};
+use holdfast_search::{Id, IndexError, Writer};
+use parking_lot::Mutex;
+
+use crate::document::{conversation_document, item_document};
+use crate::handle::blocking;
+use crate::text::phone_terms;
+
+/// Concurrent reads from the store.
+const READS: usize = 8;
+
+/// Content that is collected before it is passed to the writer.
+const COLLECTED_BYTES: usize = 2 << 20;
+
+/// Milliseconds for which an owner is asked again if it returns fewer events than were announced. After a
+/// restore, those events may never come.
+const SHORT_JOURNAL_WAIT: u64 = 600_000;
+
+/// The writer and its sources. Only blocking threads lock the writer.
+pub struct Applier {
+    pub source: Arc<dyn JournalSource>,
+    pub hasher: Hasher,
+    writer: Arc<Mutex<Option<Writer>>>,
+}
+
+/// A subject whose document may be out of date.
+pub struct Job {
+    id: Id,
+    subject: Subject,
+    /// The announcement; `None` during a rebuild.
+    pub change: Option<Change>,
+}
+
+/// What a batch of jobs did.
+#[derive(Default)]
+pub struct Outcome {
+    pub has_changed: bool,
+    /// Whether terms must be purged from the files.
+    pub has_erased: bool,
+    /// The jobs to repeat later.
+    pub deferred: Vec<Job>,
+    /// Why the last of them was deferred.
+    pub reason: Option<String>,
+}
+
+/// What the writer needs besides the content.
+#[derive(Clone)]
+pub struct Batch {
+    pub oldest: Time,
+    /// The progress before this batch, for a commit in the middle of it.
+    pub payload: String,
+}
+
+enum Content {
+    Conversation(SessionId, Journal<Event>),
+    Item(Item),
+    Gone,
+}
+
+struct Update {
+    id: Id,
+    content: Content,
+    /// Replaces the document even if its version is unchanged.
+    is_forced: bool,
+}
+
+impl Job {
+    /// `None` for an agent's journal.
+    pub fn announced(change: Change) -> Option<Self> {
+        Self::new(change.subject.clone(), Some(change))
+    }
+
+    pub fn listed(listed: Listed) -> Option<Self> {
+        Self::new(listed.subject, None)
+    }
+
+    fn new(subject: Subject, change: Option<Change>) -> Option<Self> {
+        let id = match &subject {
+            Subject::Journal(JournalId::Session(session)) => session.0,
+            Subject::Item(item) => item.0.to_be_bytes(),
+            Subject::Journal(JournalId::Agent(..)) => return None,
+        };
+        Some(Self { id, subject, change })
+    }
+
+    fn is(&self, state: ChangeState) -> bool {
+        self.change.as_ref().is_some_and(|change| change.state == state)
+    }
+
+    /// Whether the index may lack the change. A conversation's state follows from its events.
+    fn is_needed(&self, writer: &Writer) -> Result<bool, IndexError> {
+        let Some(change) = &self.change else { return Ok(true) };
+        Ok(match change.state {
+            ChangeState::Open | ChangeState::Archived => writer.version(&self.id)? < Some(change.seq.0),
+            ChangeState::Item | ChangeState::Redacted | ChangeState::Erased => true,
+        })
+    }
+
+    /// Whether the owner returned less than was announced, as an evicted one can.
+    fn is_short(&self, content: &Content, now: Time) -> bool {
+        let (Some(change), Content::Conversation(_, journal)) = (&self.change, content) else { return false };
+        let last = journal.events.last().map_or(Seq(0), |event| event.seq);
+        last < change.seq && !journal.is_archived && now.since(change.at) < SHORT_JOURNAL_WAIT
+    }
+}
+
+impl Applier {
+    pub fn new(source: Arc<dyn JournalSource>, secret: &[u8; 32]) -> Self {
+        Self { source, hasher: Hasher::new(secret), writer: Arc::default() }
+    }
+
+    /// Runs work with the place of the writer, on a blocking thread.
+    pub async fn with_slot<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut Option<Writer>) -> Result<T, IndexError> + Send + 'static,
+    ) -> Result<T, IndexError> {
+        let slot = self.writer.clone();
+        blocking(&*self.source.runtime(), move || work(&mut slot.lock())).await
+    }
+
+    /// Runs work with the open writer, on a blocking thread.
+    pub async fn with_writer<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut Writer) -> Result<T, IndexError> + Send + 'static,
+    ) -> Result<T, IndexError> {
+        self.with_slot(|slot| work(slot.as_mut().ok_or_else(|| std::io::Error::other("it is closed"))?)).await
+    }
+
+    /// Brings the documents of these subjects up to date.
+    pub async fn apply(&self, jobs: Vec<Job>, batch: Batch) -> Result<Outcome, IndexError> {
+        let mut jobs = self.with_writer(|writer| needed(jobs, writer)).await?.into_iter().peekable();
+        let (mut outcome, mut updates, mut bytes) = (Outcome::default(), Vec::new(), 0);
+        while jobs.peek().is_some() {
+            let group: Vec<Job> = jobs.by_ref().take(READS).collect();
+            let results = join_all(group.iter().map(|job| self.read(job))).await;
+            if results.iter().filter(|result| matches!(result, Err(SourceError::Unavailable(_)))).count()
+                == READS
+            {
+                // Each further read would probably wait for its timeout too.
+                outcome.deferred.extend(jobs.by_ref());
+            }
+            for (job, result) in group.into_iter().zip(results) {
+                let update = outcome.record(job, result, self.source.runtime().now());
+                bytes += update.as_ref().map_or(0, |update| update.content.bytes());
+                updates.extend(update);
+            }
+            if bytes >= COLLECTED_BYTES || jobs.peek().is_none() {
+                let (updates, batch, center) =
+                    (std::mem::take(&mut updates), batch.clone(), self.source.center());
+                let written =
+                    self.with_writer(move |writer| write_all(writer, updates, &batch, &center)).await?;
+                outcome.has_changed |= written.has_changed;
+                outcome.has_erased |= written.has_erased;
+                bytes = 0;
+            }
+        }
+        Ok(outcome)
+    }
+
+    async fn read(&self, job: &Job) -> Result<Content, SourceError> {
+        let content = match &job.subject {
+            Subject::Journal(_) if job.is(ChangeState::Erased) => None,
+            Subject::Journal(_) => {
+                let id = SessionId(job.id);
+                self.source.conversation(id).await?.map(|journal| Content::Conversation(id, journal))
+            }
+            // An erased item is read too, because its id can be used again.
+            Subject::Item(id) => {
+                let contacts =
+                    ContactReader::new(self.source.rows(), self.source.center(), self.hasher.clone());
+                contacts.item(*id).await?.map(Content::Item)
+            }
+        };
+        Ok(content.unwrap_or(Content::Gone))
+    }
+}
+
+impl Outcome {
+    fn record(&mut self, job: Job, result: Result<Content, SourceError>, now: Time) -> Option<Update> {
+        let is_forced = job.is(ChangeState::Redacted) || job.is(ChangeState::Erased);
+        self.has_erased |= is_forced;
+        let reason = match result {
+            Ok(content) if !job.is_short(&content, now) => {
+                return Some(Update { id: job.id, content, is_forced });
+            }
+            Ok(_) => "the owner returned fewer events than were announced".to_owned(),
+            Err(SourceError::Unavailable(reason)) => reason,
+            Err(error @ SourceError::Unreadable(_)) => {
+                tracing::warn!(session = %SessionId(job.id), %error, "a conversation cannot be indexed");
+                // The old document may hold the text that was removed.
+                return is_forced.then_some(Update { id: job.id, content: Content::Gone, is_forced });
+            }
+        };
+        self.reason = Some(reason);
+        self.deferred.push(job);
+        None
+    }
+}
+
+impl Content {
+    /// An estimate of its memory.
+    fn bytes(&self) -> usize {
+        let event_bytes = |event: &Event| match &event.what {
+            EventKind::Message { text, .. } | EventKind::Note { text } => size_of::<Event>() + text.len(),
+            _ => size_of::<Event>(),
+        };
+        match self {
+            Self::Conversation(_, journal) => journal.events.iter().map(event_bytes).sum(),
+            Self::Item(item) => size_of::<Item>() + item.text.as_ref().map_or(0, String::len),
+            Self::Gone => 0,
+        }
+    }
+}
+
+fn needed(jobs: Vec<Job>, writer: &Writer) -> Result<Vec<Job>, IndexError> {
+    jobs.into_iter().filter_map(|job| job.is_needed(writer).map(|is| is.then_some(job)).transpose()).collect()
+}
+
+fn write_all(
+    writer: &mut Writer,
+    updates: Vec<Update>,
+    batch: &Batch,
+    center: &Center,
+) -> Result<Outcome, IndexError> {
+    let mut outcome = Outcome::default();
+    for update in updates {
+        let is_gone = matches!(update.content, Content::Gone);
+        let has_changed = write(writer, update, batch.oldest, center)?;
+        outcome.has_changed |= has_changed;
+        outcome.has_erased |= has_changed && is_gone;
+        if writer.is_full() {
+            writer.commit(&batch.payload)?;
+        }
+    }
+    Ok(outcome)
+}
+
+/// Returns whether the index has changed.
+fn write(writer: &mut Writer, update: Update, oldest: Time, center: &Center) -> Result<bool, IndexError> {
+    let indexed = writer.version(&update.id)?;
+    let (document, service, is_current) = match update.content {
+        Content::Gone => return writer.delete(&update.id),
+        Content::Item(item) => (item_document(&item), None, indexed == Some(item.content)),
+        Content::Conversation(id, journal) => {
+            let head = journal.replay(id).head();
+            let is_current = indexed >= Some(head.seq.0);
+            (conversation_document(&head, &journal.events), Some(head.service), is_current)
+        }
+    };
+    if document.time < oldest.0 {
+        return writer.delete(&update.id);
+    }
+    if is_current && !update.is_forced {
+        return Ok(false);
+    }
+    writer.put(&document, &phone_terms(center, service.as_deref()))?;
+    Ok(true)
+}

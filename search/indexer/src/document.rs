@@ -1,0 +1,184 @@
+//! The documents of conversations and items, and the keys by which they are filtered.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_core::contact::Item;
+use holdfast_core::session::event::{DeadlineKind, Event, EventKind};
+use holdfast_core::session::{Head, RecordState};
+use holdfast_core::text::normalize::fold;
+use holdfast_core::types::Audience;
+use holdfast_search::{Document, Filter};
+use serde::{Deserialize, Serialize};
+
+use crate::text::{item_texts, passages};
+
+/// Raise it with any change to the text or keys of documents. Each node then rebuilds its index.
+pub(crate) const FORMAT: u32 = 1;
+
+/// What a document stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Kind {
+    /// Its id is the `SessionId`, and its time the start.
+    Conversation,
+    /// Its id is the `EntryId` in big-endian order.
+    Item,
+}
+
+/// A property by which documents are filtered. Values must match exactly, except where noted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Key<'a> {
+    Service,
+    /// A channel's name, or `web`.
+    Channel,
+    /// The current or last queue.
+    Queue,
+    /// Any agent that was assigned.
+    Agent,
+    /// Ignores case.
+    Disposition,
+    Tag,
+    /// `first`, `next`, `idle` or `none`.
+    MissedDeadline,
+    /// A channel or webhook to which a delivery has failed.
+    Undelivered,
+    /// One of the customer's attributes.
+    Contact(&'a str),
+    /// A userdata key, with the last value that all staff can see.
+    Data(&'a str),
+}
+
+const KIND: &str = "kind";
+const UNIT: &str = "unit";
+const STATE: &str = "state";
+
+impl Key<'_> {
+    /// Matches the conversations that have this value.
+    #[must_use]
+    pub fn is(self, value: &str) -> Filter {
+        let (name, value) = self.entry(value);
+        Filter { name, any_of: vec![value] }
+    }
+
+    fn entry(self, value: &str) -> (String, String) {
+        let name = match self {
+            Self::Service => "service",
+            Self::Channel => "channel",
+            Self::Queue => "queue",
+            Self::Agent => "agent",
+            Self::Tag => "tag",
+            Self::MissedDeadline => "missed_deadline",
+            Self::Undelivered => "undelivered",
+            Self::Disposition => return entry("disposition", &fold(value)),
+            Self::Contact(key) => &format!("contact.{key}"),
+            Self::Data(key) => &format!("data.{key}"),
+        };
+        entry(name, value)
+    }
+}
+
+impl Kind {
+    /// Matches the documents of this kind in these units.
+    pub(crate) fn filters(self, units: Vec<String>) -> [Filter; 2] {
+        [
+            Filter { name: KIND.to_owned(), any_of: vec![self.name().to_owned()] },
+            Filter { name: UNIT.to_owned(), any_of: units },
+        ]
+    }
+
+    fn keys(self, unit: &str) -> Vec<(String, String)> {
+        vec![entry(KIND, self.name()), entry(UNIT, unit)]
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Conversation => "conversation",
+            Self::Item => "item",
+        }
+    }
+}
+
+/// Matches the conversations in one of these states.
+#[must_use]
+pub fn state_filter(states: &[RecordState]) -> Filter {
+    Filter {
+        name: STATE.to_owned(),
+        any_of: states.iter().map(|state| state_name(*state).to_owned()).collect(),
+    }
+}
+
+/// The document of a conversation, from all its events and the head that they produce.
+#[must_use]
+pub fn conversation_document(head: &Head, events: &[Event]) -> Document {
+    let mut keys = Kind::Conversation.keys(&head.unit);
+    keys.push(entry(STATE, state_name(head.state)));
+    keys.push(Key::Service.entry(&head.service));
+    keys.push(Key::Channel.entry(head.channel.as_deref().unwrap_or("web")));
+    keys.extend(head.queue.iter().map(|queue| Key::Queue.entry(queue)));
+    keys.extend(head.agents.iter().map(|agent| Key::Agent.entry(&agent.0)));
+    keys.extend(head.disposition.iter().map(|code| Key::Disposition.entry(code)));
+    keys.extend(head.tags.iter().map(|tag| Key::Tag.entry(tag)));
+    keys.extend(head.undelivered.iter().map(|failure| Key::Undelivered.entry(&failure.name)));
+    keys.extend(head.contact.iter().map(|(key, value)| Key::Contact(key).entry(value)));
+    keys.extend(staff_data(events).into_iter().map(|(key, value)| Key::Data(key).entry(value)));
+    keys.extend(missed_deadlines(events).into_iter().map(|kind| Key::MissedDeadline.entry(kind)));
+    let mut document =
+        Document { id: head.id.0, time: head.started.0, version: head.seq.0, keys, ..Document::default() };
+    for passage in passages(events) {
+        let field =
+            if passage.is_for_supervisors { &mut document.restricted_text } else { &mut document.text };
+        field.push(passage.text);
+    }
+    document
+}
+
+pub(crate) fn item_document(item: &Item) -> Document {
+    Document {
+        id: item.id.0.to_be_bytes(),
+        time: item.at.0,
+        version: item.content,
+        text: item_texts(item).map(str::to_owned).collect(),
+        restricted_text: Vec::new(),
+        keys: Kind::Item.keys(&item.unit),
+    }
+}
+
+fn entry(name: &str, value: &str) -> (String, String) {
+    (name.to_owned(), value.to_owned())
+}
+
+const fn state_name(state: RecordState) -> &'static str {
+    match state {
+        RecordState::New => "new",
+        RecordState::Open => "open",
+        RecordState::Offline => "offline",
+        RecordState::Closed => "closed",
+    }
+}
+
+/// The userdata without the changes that only supervisors can see.
+fn staff_data(events: &[Event]) -> BTreeMap<&String, &String> {
+    let mut data = BTreeMap::new();
+    for event in events.iter().filter(|event| matches!(event.audience, Audience::All | Audience::Staff)) {
+        if let EventKind::Created(init) = &event.what {
+            data.extend(&init.data);
+        } else if let EventKind::Data { set, removed } = &event.what {
+            data.extend(set);
+            data.retain(|key, _| !removed.contains(key));
+        }
+    }
+    data
+}
+
+fn missed_deadlines(events: &[Event]) -> BTreeSet<&'static str> {
+    let name = |event: &Event| {
+        let EventKind::ReplyDeadlineMissed(missed) = &event.what else { return None };
+        Some(match missed.kind {
+            DeadlineKind::FirstReply => "first",
+            DeadlineKind::NextReply => "next",
+            DeadlineKind::Idle => "idle",
+        })
+    };
+    let kinds: BTreeSet<_> = events.iter().filter_map(name).collect();
+    if kinds.is_empty() { BTreeSet::from(["none"]) } else { kinds }
+}

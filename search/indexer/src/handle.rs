@@ -1,0 +1,146 @@
+//! Starts and stops the indexing task, and answers searches.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use holdfast_core::runtime::{Runtime, oneshot, watch};
+use holdfast_core::shard::api::background::JournalSource;
+use holdfast_search::{Index, IndexError, Page, Request};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+
+use crate::document::Kind;
+use crate::task;
+
+/// The longest wait for a commit or other disk work when stopping. Abandoning it does not damage the index.
+const STOP_WAIT: Duration = Duration::from_secs(2);
+
+/// The settings of a node's index.
+#[derive(Clone)]
+pub struct Options {
+    pub directory: PathBuf,
+    /// Older conversations and items are not indexed.
+    pub max_age: Option<Duration>,
+    /// The store's reserve in bytes. Indexing pauses while less than twice as much is free.
+    pub reserve: u64,
+    /// The cluster's secret. The index stores a hash of it, to recognize its cluster.
+    pub secret: [u8; 32],
+}
+
+/// A search of one kind of document in the caller's units.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Search {
+    pub kind: Kind,
+    pub units: Vec<String>,
+    /// Set `restricted` only for supervisors. Times are in milliseconds.
+    pub request: Request,
+}
+
+/// The result of a search.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Found {
+    pub page: Page,
+    /// During a rebuild, documents before this time may be missing.
+    pub complete_from: Option<u64>,
+}
+
+/// Whether the index can answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// The level is too low, or the index is not open.
+    Unavailable,
+    Rebuilding,
+    Complete,
+}
+
+/// Why a search has no result.
+#[derive(Debug, thiserror::Error)]
+pub enum SearchError {
+    #[error("the search index is not open")]
+    Unavailable,
+    #[error(transparent)]
+    Failed(#[from] IndexError),
+}
+
+/// The index as of its last commit.
+#[derive(Clone)]
+pub(crate) struct Published {
+    pub index: Index,
+    pub conversations_from: Option<u64>,
+    pub items_from: Option<u64>,
+}
+
+/// What the task shares with its handles.
+#[derive(Default)]
+pub(crate) struct Shared {
+    pub published: Mutex<Option<Published>>,
+    /// Set by a failed search, so that the task verifies the index.
+    pub is_suspect: AtomicBool,
+}
+
+/// A node's index and the task that maintains it. The task also stops when the last clone is dropped.
+#[derive(Clone)]
+pub struct Indexer {
+    shared: Arc<Shared>,
+    runtime: Arc<dyn Runtime>,
+    stop: watch::Sender<()>,
+}
+
+impl Indexer {
+    /// Starts the task, which waits for level 3. If the directory is unusable, it logs the error and retries.
+    #[must_use]
+    pub fn start(options: Options, source: Arc<dyn JournalSource>) -> Self {
+        let (shared, runtime) = (Arc::<Shared>::default(), source.runtime());
+        let (stop, stopping) = watch::channel(());
+        runtime.spawn(Box::pin(task::run(options, source, shared.clone(), stopping)));
+        Self { shared, runtime, stop }
+    }
+
+    #[must_use]
+    pub fn status(&self) -> Status {
+        match &*self.shared.published.lock() {
+            None => Status::Unavailable,
+            Some(Published { conversations_from: None, items_from: None, .. }) => Status::Complete,
+            Some(_) => Status::Rebuilding,
+        }
+    }
+
+    /// Runs a search on a blocking thread. The caller limits how many run at once, and checks each hit against
+    /// the current record, because the index lags.
+    ///
+    /// # Errors
+    /// If the index is not open or cannot be read.
+    pub async fn search(&self, search: Search) -> Result<Found, SearchError> {
+        let published = self.shared.published.lock().clone().ok_or(SearchError::Unavailable)?;
+        let Search { kind, units, mut request } = search;
+        request.filters.extend(kind.filters(units));
+        let complete_from = match kind {
+            Kind::Conversation => published.conversations_from,
+            Kind::Item => published.items_from,
+        };
+        let page = blocking(&*self.runtime, move || published.index.search(&request)).await;
+        let page = page.inspect_err(|_| self.shared.is_suspect.store(true, Ordering::Relaxed))?;
+        Ok(Found { page, complete_from })
+    }
+
+    /// Stops the task and closes the index. The next start repeats any uncommitted work.
+    pub async fn stop(&self) {
+        self.stop.send_replace(());
+        tokio::select! {
+            () = self.stop.closed() => {}
+            () = self.runtime.sleep(STOP_WAIT) => {}
+        }
+    }
+}
+
+/// Runs work on a thread that may block.
+pub(crate) async fn blocking<T: Send + 'static>(
+    runtime: &dyn Runtime,
+    work: impl FnOnce() -> Result<T, IndexError> + Send + 'static,
+) -> Result<T, IndexError> {
+    let (sender, result) = oneshot::channel();
+    runtime.beside(Box::new(move || drop(sender.send(work()))));
+    result.await.unwrap_or_else(|_| Err(std::io::Error::other("the thread ended without a result").into()))
+}

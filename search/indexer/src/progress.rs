@@ -1,0 +1,136 @@
+//! The indexer's position. Each commit stores it, so it never runs ahead of the documents.
+
+use holdfast_core::store::changes::{FeedCursor, FeedScan, List, ListWalk, SETTLED_AFTER};
+use holdfast_core::types::Time;
+use serde::{Deserialize, Serialize};
+
+const DAY: u64 = 86_400_000;
+
+/// The nightly work starts at 03:00 UTC.
+const NIGHT: u64 = 3 * 3_600_000;
+
+#[derive(Clone, Debug)]
+pub struct Progress {
+    pub cursor: FeedCursor,
+    /// Nothing before this time is indexed.
+    pub oldest: Time,
+    pub conversations: ListWalk,
+    pub items: ListWalk,
+    /// A second walk of the newest conversations. A rebuild can start as soon as this node has level 3, when
+    /// other owners do not yet announce their changes.
+    pub recheck: ListWalk,
+    pub recheck_at: Time,
+    /// The nightly rereading of the feed.
+    pub reread: FeedScan,
+    /// Set after an erasure or a redaction.
+    pub purge_at: Option<Time>,
+    pub is_purging: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Stored {
+    cursor: Vec<u8>,
+    oldest: u64,
+    conversations: Vec<u8>,
+    items: Vec<u8>,
+    recheck: Vec<u8>,
+    recheck_at: u64,
+    reread: Vec<u8>,
+    purge_at: Option<u64>,
+}
+
+impl Progress {
+    /// The start of a rebuild.
+    pub fn new(now: Time, oldest: Time) -> Self {
+        let (cursor, recheck_at) = (FeedCursor::starting(now), now.plus(SETTLED_AFTER));
+        let [conversations, items] = walks(oldest, latest(now));
+        Self {
+            cursor,
+            oldest,
+            conversations,
+            items,
+            recheck: ListWalk::between(List::Records, Time(now.0.saturating_sub(DAY)), recheck_at),
+            recheck_at,
+            reread: FeedScan::new(cursor.time(), cursor.time()),
+            purge_at: None,
+            is_purging: false,
+        }
+    }
+
+    /// Reverses [`Self::encode`].
+    pub fn decode(payload: &str) -> Option<Self> {
+        let stored: Stored = serde_json::from_str(payload).ok()?;
+        Some(Self {
+            cursor: FeedCursor::from_bytes(&stored.cursor).ok()?,
+            oldest: Time(stored.oldest),
+            conversations: ListWalk::from_bytes(&stored.conversations).ok()?,
+            items: ListWalk::from_bytes(&stored.items).ok()?,
+            recheck: ListWalk::from_bytes(&stored.recheck).ok()?,
+            recheck_at: Time(stored.recheck_at),
+            reread: FeedScan::resume(&stored.reread, Time(0))?,
+            purge_at: stored.purge_at.map(Time),
+            is_purging: false,
+        })
+    }
+
+    pub fn encode(&self) -> serde_json::Result<String> {
+        serde_json::to_string(&Stored {
+            cursor: self.cursor.to_bytes(),
+            oldest: self.oldest.0,
+            conversations: self.conversations.to_bytes(),
+            items: self.items.to_bytes(),
+            recheck: self.recheck.to_bytes(),
+            recheck_at: self.recheck_at.0,
+            reread: self.reread.position().to_vec(),
+            // An interrupted purge starts again at once.
+            purge_at: if self.is_purging { Some(0) } else { self.purge_at.map(|at| at.0) },
+        })
+    }
+
+    pub fn is_rebuilding(&self) -> bool {
+        !(self.conversations.is_finished() && self.items.is_finished())
+    }
+
+    /// Moves the age limit. If it moves back, the lists are walked for what is missing.
+    pub fn set_oldest(&mut self, oldest: Time, now: Time) {
+        if oldest < self.oldest {
+            let newest = if self.is_rebuilding() { latest(now) } else { self.oldest };
+            [self.conversations, self.items] = walks(oldest, newest);
+        }
+        self.oldest = oldest;
+    }
+
+    /// The rest of the nightly rereading; `None` if it is done for tonight.
+    pub fn pending_reread(&self, now: Time) -> Option<FeedScan> {
+        FeedScan::resume(self.reread.position(), last_reread_end(now)).filter(|scan| !scan.is_finished())
+    }
+
+    /// Schedules a purge for the next night, unless one is scheduled.
+    pub fn schedule_purge(&mut self, now: Time) {
+        self.purge_at.get_or_insert(last_reread_end(now).plus(DAY + NIGHT));
+    }
+}
+
+/// The age limit, which moves once a day.
+pub fn oldest(now: Time, max_age: Option<std::time::Duration>) -> Time {
+    let age = max_age.and_then(|age| u64::try_from(age.as_millis()).ok()).unwrap_or(u64::MAX);
+    start_of_day(now.0.saturating_sub(age))
+}
+
+fn walks(oldest: Time, newest: Time) -> [ListWalk; 2] {
+    [List::Records, List::Items].map(|list| ListWalk::between(list, oldest, newest))
+}
+
+/// An item's time may be in the future.
+const fn latest(now: Time) -> Time {
+    now.plus(2 * DAY)
+}
+
+/// The midnight before the last nightly run.
+const fn last_reread_end(now: Time) -> Time {
+    start_of_day(now.0.saturating_sub(NIGHT))
+}
+
+const fn start_of_day(millis: u64) -> Time {
+    Time(millis - millis % DAY)
+}

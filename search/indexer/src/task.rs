@@ -1,0 +1,368 @@
+//! The indexing task. Each pass takes one batch from the feed and one from the rebuild or the nightly work, so
+//! new conversations become searchable during a rebuild.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use holdfast_core::metrics;
+use holdfast_core::runtime::{Runtime, Steady, watch};
+use holdfast_core::shard::api::background::JournalSource;
+use holdfast_core::store::changes::{FeedReader, LEVEL, ListWalk, SETTLED_AFTER};
+use holdfast_core::store::rows::ReadError;
+use holdfast_core::types::Time;
+use holdfast_search::{Index, IndexError, Opened, Writer};
+
+use crate::apply::{Applier, Batch, Job, Outcome};
+use crate::document::FORMAT;
+use crate::handle::{Options, Published, Shared};
+use crate::progress::{self, Progress};
+
+/// The pause after a pass that left no work.
+const PAUSE: Duration = Duration::from_secs(1);
+const LEVEL_PAUSE: Duration = Duration::from_millis(250);
+const METRIC_PAUSE: Duration = Duration::from_secs(5);
+/// The longest backoff before a failed index is opened again.
+const REOPEN_MAX: Duration = Duration::from_secs(60);
+
+/// Subjects per batch.
+const BATCH: usize = 512;
+
+/// Milliseconds between commits under steady load. A commit syncs several files, which competes with the store.
+const COMMIT_EVERY: u64 = 5_000;
+/// The commits that may follow each other sooner after a quiet period.
+const COMMIT_BURST: u64 = 6;
+/// Milliseconds after which the position is stored although no document has changed.
+const IDLE_COMMIT_AFTER: u64 = 3_600_000;
+
+/// Why a pass ended early.
+#[derive(Debug, thiserror::Error)]
+enum Failure {
+    /// The next pass tries again.
+    #[error("{0}")]
+    Paused(String),
+    /// The index must be opened again.
+    #[error(transparent)]
+    Index(#[from] IndexError),
+}
+
+impl From<ReadError> for Failure {
+    fn from(error: ReadError) -> Self {
+        Self::Paused(error.0)
+    }
+}
+
+/// What lasts while the index is closed and opened again.
+struct Context {
+    options: Options,
+    applier: Applier,
+    runtime: Arc<dyn Runtime>,
+    shared: Arc<Shared>,
+    /// The time up to which changes are searchable; `u64::MAX` below level 3.
+    as_of: AtomicU64,
+}
+
+/// Runs until `stopping` changes or closes, and drops it when the index is closed.
+pub async fn run(
+    options: Options,
+    source: Arc<dyn JournalSource>,
+    shared: Arc<Shared>,
+    mut stopping: watch::Receiver<()>,
+) {
+    let (runtime, applier) = (source.runtime(), Applier::new(source, &options.secret));
+    let context = Context { options, applier, runtime, shared, as_of: AtomicU64::new(u64::MAX) };
+    tokio::select! {
+        _ = stopping.changed() => {}
+        () = context.maintain() => {}
+        () = context.report_lag() => {}
+    }
+    metrics::reports().search_behind.set(0);
+    context.close().await;
+}
+
+impl Context {
+    async fn maintain(&self) {
+        let is_ready = || {
+            let center = self.applier.source.center();
+            center.version > 0 && center.level >= LEVEL
+        };
+        while !is_ready() {
+            self.runtime.sleep(LEVEL_PAUSE).await;
+        }
+        self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
+        let mut backoff = Duration::ZERO;
+        loop {
+            let opened_at = self.runtime.monotonic();
+            let error = match Task::open(self).await {
+                Ok(task) => task.run().await,
+                Err(error) => error,
+            };
+            tracing::warn!(%error, "the search index is closed and will be opened again");
+            self.close().await;
+            let has_worked = Duration::from_nanos(self.runtime.monotonic() - opened_at) > REOPEN_MAX;
+            backoff = if has_worked { PAUSE } else { (backoff * 2).clamp(PAUSE, REOPEN_MAX) };
+            self.runtime.sleep(backoff).await;
+        }
+    }
+
+    /// Runs beside the work, so that the gauge grows while the work hangs.
+    async fn report_lag(&self) {
+        loop {
+            let seconds = self.runtime.now().since(Time(self.as_of.load(Ordering::Relaxed))) / 1_000;
+            metrics::reports().search_behind.set(i64::try_from(seconds).unwrap_or(i64::MAX));
+            self.runtime.sleep(METRIC_PAUSE).await;
+        }
+    }
+
+    async fn close(&self) {
+        let published = self.shared.published.lock().take();
+        let closed = self.applier.with_slot(move |slot| {
+            drop((published, slot.take()));
+            Ok(())
+        });
+        if let Err(error) = closed.await {
+            tracing::warn!(%error, "the search index was not closed");
+        }
+    }
+}
+
+/// The work on one open index.
+struct Task<'a> {
+    context: &'a Context,
+    index: Index,
+    progress: Progress,
+    feed: FeedReader,
+    /// The time up to which the feed is processed.
+    as_of: Time,
+    /// Whether there is more to commit than the position.
+    is_dirty: bool,
+    clock: Steady,
+    committed_at: Time,
+    /// When the next commit would be due if all earlier ones had kept their distance.
+    commit_turn: Time,
+}
+
+impl<'a> Task<'a> {
+    async fn open(context: &'a Context) -> Result<Self, IndexError> {
+        let owner = format!("{:032x}", context.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
+        let directory = context.options.directory.clone();
+        let opening = context.applier.with_slot(move |slot| {
+            let Opened { writer, payload, discarded } = Writer::open(&directory, &owner)?;
+            Ok((slot.insert(writer).index(), payload, discarded))
+        });
+        let (index, payload, discarded) = opening.await?;
+        if let Some(error) = discarded {
+            tracing::warn!(%error, "the search index cannot be used and is rebuilt");
+        }
+        context.shared.is_suspect.store(false, Ordering::Relaxed);
+        let (now, clock) = (context.runtime.now(), Steady::new(context.runtime.clone()));
+        let stored = payload.as_deref().and_then(Progress::decode).filter(|it| !it.cursor.is_expired(now));
+        let is_outdated = payload.is_some() && stored.is_none();
+        let progress =
+            stored.unwrap_or_else(|| Progress::new(now, progress::oldest(now, context.options.max_age)));
+        let mut task = Self {
+            context,
+            index,
+            feed: FeedReader::new(progress.cursor),
+            as_of: progress.cursor.time().plus(SETTLED_AFTER),
+            progress,
+            is_dirty: false,
+            committed_at: clock.now(),
+            commit_turn: Time(0),
+            clock,
+        };
+        if is_outdated {
+            tracing::warn!("the search index is older than the change feed and is rebuilt");
+            context.applier.with_writer(|writer| writer.delete_before(u64::MAX)).await?;
+            task.commit().await?;
+        }
+        task.limit_age(now).await?;
+        task.publish();
+        Ok(task)
+    }
+
+    /// Returns only when the index has failed.
+    async fn run(mut self) -> IndexError {
+        let mut is_paused = false;
+        loop {
+            let result = self.pass().await;
+            let has_more = matches!(result, Ok(true));
+            match result {
+                Ok(_) if std::mem::take(&mut is_paused) => tracing::info!("search indexing has resumed"),
+                Err(Failure::Paused(error)) if !std::mem::replace(&mut is_paused, true) => {
+                    tracing::warn!(%error, "search indexing is paused");
+                }
+                Ok(_) | Err(Failure::Paused(_)) => {}
+                Err(Failure::Index(error)) => return error,
+            }
+            if !has_more {
+                self.context.runtime.sleep(PAUSE).await;
+            }
+        }
+    }
+
+    /// Returns whether more work is ready.
+    async fn pass(&mut self) -> Result<bool, Failure> {
+        let now = self.context.runtime.now();
+        self.check(now).await?;
+        self.limit_age(now).await?;
+        let (as_of, has_changes) = self.follow_feed(now).await?;
+        let has_backlog = match self.work_on_backlog(now).await {
+            Err(failure @ Failure::Index(_)) => return Err(failure),
+            other => other,
+        };
+        // A rebuild that makes no progress also counts as lag.
+        if has_backlog.is_ok() {
+            self.as_of = as_of;
+        }
+        if self.is_commit_due() {
+            self.commit().await?;
+        }
+        if !self.is_dirty {
+            self.publish();
+        }
+        if has_changes { Ok(true) } else { has_backlog }
+    }
+
+    async fn check(&self, now: Time) -> Result<(), Failure> {
+        if self.context.shared.is_suspect.load(Ordering::Relaxed) {
+            return Err(IndexError::Damaged.into());
+        }
+        let directory = self.context.options.directory.clone();
+        let free = self.context.applier.with_writer(move |writer| {
+            if writer.is_deleted() {
+                return Err(std::io::Error::other("its files were deleted").into());
+            }
+            let space = rustix::fs::statvfs(&directory).map_err(std::io::Error::from)?;
+            Ok(space.f_bavail.saturating_mul(space.f_frsize))
+        });
+        if free.await? < self.context.options.reserve.saturating_mul(2) {
+            return Err(Failure::Paused("free disk space is below twice store.reserve".to_owned()));
+        }
+        if self.progress.cursor.is_expired(now) {
+            return Err(IndexError::Io(std::io::Error::other("it is older than the change feed")).into());
+        }
+        Ok(())
+    }
+
+    async fn limit_age(&mut self, now: Time) -> Result<(), IndexError> {
+        let oldest = progress::oldest(now, self.context.options.max_age);
+        if oldest != self.progress.oldest {
+            self.progress.set_oldest(oldest, now);
+            // Only committed documents are deleted.
+            self.commit_if_dirty().await?;
+            self.is_dirty =
+                self.context.applier.with_writer(move |writer| writer.delete_before(oldest.0)).await?;
+            self.commit_if_dirty().await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the time up to which the feed is processed, and whether more changes are ready.
+    async fn follow_feed(&mut self, now: Time) -> Result<(Time, bool), Failure> {
+        let batch = self.feed.read(&*self.context.applier.source.rows(), now, BATCH).await?;
+        let outcome = self.apply(batch.changes.into_iter().filter_map(Job::announced).collect()).await?;
+        let now = self.context.runtime.now();
+        for change in outcome.deferred.into_iter().filter_map(|job| job.change) {
+            self.feed.defer(change, now);
+        }
+        self.progress.cursor = self.feed.cursor();
+        Ok((batch.as_of.min(self.progress.cursor.time().plus(SETTLED_AFTER)), batch.has_more))
+    }
+
+    /// Does one step of the most urgent background work, and returns whether there was any.
+    async fn work_on_backlog(&mut self, now: Time) -> Result<bool, Failure> {
+        if self.progress.is_rebuilding() {
+            self.progress.conversations = self.walk(self.progress.conversations.clone()).await?;
+            self.progress.items = self.walk(self.progress.items.clone()).await?;
+            if !self.progress.is_rebuilding() {
+                self.commit_if_dirty().await?;
+                tracing::info!("the search index is complete");
+            }
+        } else if now >= self.progress.recheck_at && !self.progress.recheck.is_finished() {
+            self.progress.recheck = self.walk(self.progress.recheck.clone()).await?;
+        } else if let Some(mut scan) = self.progress.pending_reread(now) {
+            let changes = scan.next(&*self.context.applier.source.rows(), BATCH).await?;
+            self.apply_all(changes.into_iter().filter_map(Job::announced).collect()).await?;
+            self.progress.reread = scan;
+        } else {
+            self.purge(now).await?;
+            return Ok(false);
+        }
+        Ok(true)
+    }
+
+    /// Indexes the next entries of a list, and returns the position after them.
+    async fn walk(&mut self, mut walk: ListWalk) -> Result<ListWalk, Failure> {
+        let listed = walk.next(&*self.context.applier.source.rows(), BATCH).await?;
+        self.apply_all(listed.into_iter().filter_map(Job::listed).collect()).await?;
+        Ok(walk)
+    }
+
+    async fn purge(&mut self, now: Time) -> Result<(), IndexError> {
+        if self.progress.is_purging {
+            if self.context.applier.with_writer(Writer::poll_purge).await? {
+                self.progress.is_purging = false;
+                self.commit().await?;
+                tracing::info!("deleted text is purged from the search index");
+            }
+        } else if self.progress.purge_at.take_if(|at| *at <= now).is_some() {
+            self.progress.is_purging = true;
+            self.commit().await?;
+            self.context.applier.with_writer(Writer::start_purge).await?;
+        }
+        Ok(())
+    }
+
+    /// Fails unless every job is done, so that the caller keeps its position.
+    async fn apply_all(&mut self, jobs: Vec<Job>) -> Result<(), Failure> {
+        self.apply(jobs).await?.reason.map_or(Ok(()), |reason| Err(Failure::Paused(reason)))
+    }
+
+    async fn apply(&mut self, jobs: Vec<Job>) -> Result<Outcome, IndexError> {
+        if jobs.is_empty() {
+            return Ok(Outcome::default());
+        }
+        let batch = Batch { oldest: self.progress.oldest, payload: self.payload()? };
+        let outcome = self.context.applier.apply(jobs, batch).await?;
+        self.is_dirty |= outcome.has_changed;
+        if outcome.has_erased {
+            self.progress.schedule_purge(self.context.runtime.now());
+        }
+        Ok(outcome)
+    }
+
+    fn is_commit_due(&self) -> bool {
+        let now = self.clock.now();
+        let has_turn = self.commit_turn.since(now) < COMMIT_BURST * COMMIT_EVERY;
+        (self.is_dirty && has_turn) || now.since(self.committed_at) >= IDLE_COMMIT_AFTER
+    }
+
+    async fn commit_if_dirty(&mut self) -> Result<(), IndexError> {
+        if self.is_dirty { self.commit().await } else { Ok(()) }
+    }
+
+    async fn commit(&mut self) -> Result<(), IndexError> {
+        let payload = self.payload()?;
+        self.context.applier.with_writer(move |writer| writer.commit(&payload)).await?;
+        (self.is_dirty, self.committed_at) = (false, self.clock.now());
+        self.commit_turn = self.commit_turn.max(self.committed_at).plus(COMMIT_EVERY);
+        Ok(())
+    }
+
+    fn payload(&self) -> Result<String, IndexError> {
+        Ok(self.progress.encode().map_err(std::io::Error::from)?)
+    }
+
+    /// Makes the progress visible to searches and the metric. All documents must be committed.
+    fn publish(&self) {
+        let now = self.context.runtime.now();
+        let complete_from = |walk: &ListWalk| walk.reached().map(|reached| reached.plus(1).min(now).0);
+        *self.context.shared.published.lock() = Some(Published {
+            index: self.index.clone(),
+            conversations_from: complete_from(&self.progress.conversations),
+            items_from: complete_from(&self.progress.items),
+        });
+        self.context.as_of.store(self.as_of.0, Ordering::Relaxed);
+    }
+}

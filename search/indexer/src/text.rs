@@ -1,0 +1,174 @@
+//! The searchable text of conversations and items. The index and the snippets both use it, so they agree.
+
+use holdfast_core::center::Center;
+use holdfast_core::contact::{Item, Policy};
+use holdfast_core::session::amendments::Amendments;
+use holdfast_core::session::content::Rich;
+use holdfast_core::session::event::{Event, EventKind, Notice};
+use holdfast_core::text::phone;
+use holdfast_core::types::{Audience, Seq};
+use holdfast_search::{Excerpts, Query, QueryError, excerpts};
+
+/// The text that is indexed of one conversation. Supervisors' text has a limit of its own, so that it cannot
+/// displace what agents find.
+const TEXT_BYTES: usize = 1 << 20;
+
+/// Userdata that the server sets to `yes`. It can be filtered by, but is not text.
+const FLAGS: [&str; 2] = ["system.monitored", "system.sample"];
+
+/// One piece of text, within which a phrase can match.
+pub(crate) struct Passage {
+    pub seq: Seq,
+    pub is_for_supervisors: bool,
+    pub text: String,
+}
+
+/// Parses what a user typed. Phone numbers without a country code belong to the region of `[contacts]`.
+///
+/// # Errors
+/// If there is nothing to search for, or the query exceeds a limit.
+pub fn parse_query(text: &str, center: &Center) -> Result<Query, QueryError> {
+    Query::parse(text, &phone_terms(center, None))
+}
+
+/// The snippets of a conversation, keyed by seq; `None` unless the whole query matches. `visible` must hold
+/// only the events that the user's `Reader` admits.
+#[must_use]
+pub fn conversation_excerpts(query: &Query, visible: &[Event], center: &Center) -> Option<Excerpts> {
+    let service = visible.first().and_then(|event| match &event.what {
+        EventKind::Created(init) => Some(init.service.as_str()),
+        _ => None,
+    });
+    let passages = passages(visible);
+    let keyed = passages.iter().map(|passage| (passage.seq.0, passage.text.as_str()));
+    excerpts(query, keyed, &phone_terms(center, service))
+}
+
+/// The snippets of an item, with key 0 for its title and 1 for its text; `None` unless the whole query matches.
+#[must_use]
+pub fn item_excerpts(query: &Query, item: &Item, center: &Center) -> Option<Excerpts> {
+    excerpts(query, (0..).zip(item_texts(item)), &phone_terms(center, None))
+}
+
+pub(crate) fn item_texts(item: &Item) -> impl Iterator<Item = &str> {
+    std::iter::once(item.title.as_str()).chain(item.text.as_deref())
+}
+
+/// Maps a phone number to its digits with and without the country code. If the country is unknown, the digits
+/// after any leading zeros stand for either form.
+pub(crate) fn phone_terms<'a>(center: &'a Center, service: Option<&'a str>) -> impl Fn(&str) -> Vec<String> {
+    let region = Policy::new(center, service).phone_region();
+    move |typed| {
+        let number = phone::e164(typed, region);
+        let national = number.as_deref().and_then(phone::without_country_code);
+        let forms = [Some(typed), number.as_deref(), national].into_iter().flatten();
+        let mut terms: Vec<String> =
+            forms.map(|form| form.trim_start_matches(['+', '0']).to_owned()).collect();
+        terms.sort_unstable();
+        terms.dedup();
+        terms
+    }
+}
+
+/// The text of a conversation after edits, without deleted and direct messages.
+pub(crate) fn passages(events: &[Event]) -> Vec<Passage> {
+    let mut amendments = Amendments::default();
+    events.iter().for_each(|event| amendments.collect(event));
+    let (mut passages, mut staff_room, mut supervisor_room) = (Vec::new(), TEXT_BYTES, TEXT_BYTES);
+    let current = events.iter().filter(|event| !amendments.is_retracted(event.seq));
+    for event in current.filter_map(|event| amendments.apply(event)) {
+        let (is_for_supervisors, room) = match event.audience {
+            Audience::All | Audience::Staff => (false, &mut staff_room),
+            Audience::Supervisors => (true, &mut supervisor_room),
+            Audience::Only(_) | Audience::Nobody => continue,
+        };
+        for text in texts(&event.what) {
+            let kept = &text[..text.floor_char_boundary(*room)];
+            *room = room.saturating_sub(text.len());
+            if !kept.is_empty() {
+                passages.push(Passage { seq: event.seq, is_for_supervisors, text: kept.to_owned() });
+            }
+        }
+    }
+    passages
+}
+
+fn texts(event: &EventKind) -> Vec<&str> {
+    match event {
+        EventKind::Created(init) => {
+            init.contact.values().map(String::as_str).chain(init.data.iter().filter_map(data_text)).collect()
+        }
+        EventKind::Data { set, .. } => set.iter().filter_map(data_text).collect(),
+        EventKind::Joined(party) => vec![&party.nick],
+        EventKind::Message { text, rich, .. } => {
+            // The message's text often repeats the content, for clients that cannot display it.
+            let content = rich.as_deref().map(rich_texts).into_iter().flatten();
+            std::iter::once(text.as_str()).chain(content.filter(|content| !text.contains(content))).collect()
+        }
+        EventKind::Note { text }
+        | EventKind::Notice(Notice::Url(text) | Notice::Nick(text) | Notice::File { name: text, .. }) => {
+            vec![text]
+        }
+        EventKind::ConsultRequested(consult) => consult.note.as_deref().into_iter().collect(),
+        // An edit counts at the message that it changes.
+        EventKind::MessageEdited(_)
+        | EventKind::Notice(Notice::Custom { .. } | Notice::Read(_))
+        | EventKind::Left { .. }
+        | EventKind::Away { .. }
+        | EventKind::Back(_)
+        | EventKind::Step { .. }
+        | EventKind::Queued { .. }
+        | EventKind::Offered { .. }
+        | EventKind::OfferEnded { .. }
+        | EventKind::Assigned { .. }
+        | EventKind::Concluded { .. }
+        | EventKind::Transferred(_)
+        | EventKind::Disposition { .. }
+        | EventKind::IdleAlert { .. }
+        | EventKind::Closed { .. }
+        | EventKind::Stopped { .. }
+        | EventKind::Settled { .. }
+        | EventKind::FileGone { .. }
+        | EventKind::Identified(_)
+        | EventKind::ConsultOffered(_)
+        | EventKind::ConsultOfferEnded(_)
+        | EventKind::ConsultAccepted(_)
+        | EventKind::ConsultEnded(_)
+        | EventKind::Parked(_)
+        | EventKind::Unparked(_)
+        | EventKind::TagsChanged(_)
+        | EventKind::ReplyDeadlineMissed(_)
+        | EventKind::DeliveryTargetAdded(_)
+        | EventKind::DeliveryTargetRemoved(_)
+        | EventKind::DeliveryRecorded(_)
+        | EventKind::DeliveryStatus(_)
+        | EventKind::ResendRequested(_)
+        | EventKind::AttachmentPending(_)
+        | EventKind::AttachmentFailed(_)
+        | EventKind::Reaction(_)
+        | EventKind::MessageDeleted(_)
+        | EventKind::Superseded
+        | EventKind::OptOutChanged(_)
+        | EventKind::Unknown(_) => Vec::new(),
+    }
+}
+
+fn data_text<'a>((key, value): (&String, &'a String)) -> Option<&'a str> {
+    (!FLAGS.contains(&key.as_str())).then_some(value.as_str())
+}
+
+/// What a client displays of structured content: no ids, URLs or opaque attributes.
+fn rich_texts(rich: &Rich) -> Vec<&str> {
+    match rich {
+        Rich::Content(content) => {
+            let items = content.items.iter().flat_map(|item| {
+                let actions = item.actions.iter().map(|action| &action.title);
+                item.section.iter().chain([&item.title]).chain(&item.text).chain(&item.choices).chain(actions)
+            });
+            items.chain(&content.button).map(String::as_str).collect()
+        }
+        Rich::Answer(answer) => answer.values.iter().map(|(_, value)| value.as_str()).collect(),
+        // A template's values are in the message's text.
+        Rich::Attributes(_) | Rich::Template(_) => Vec::new(),
+    }
+}
