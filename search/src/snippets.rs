@@ -1,5 +1,6 @@
 //! Finds the matches of a query in original text, by the same rules as the index, and cuts snippets.
 
+use std::collections::HashSet;
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,7 @@ const LEAD_CHARACTERS: usize = 50;
 /// The most characters from the start of that match.
 const BODY_CHARACTERS: usize = 150;
 const MATCHING_KEYS: usize = 1_000;
+const WORDS: usize = 200;
 
 /// Where a query matches a document.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,6 +24,8 @@ pub struct Excerpts {
     pub snippets: Vec<Snippet>,
     /// The keys of the first 1,000 passages with a match.
     pub matching: Vec<u64>,
+    /// The first 200 distinct pieces of text that match, as they were written.
+    pub words: Vec<String>,
 }
 
 /// A piece of one passage. `…` marks omitted text.
@@ -78,7 +82,9 @@ pub fn excerpts<'a>(
                 .any(|it| (it.clause, it.phrase) == (index, phrase))
         };
         if !(0..clause.phrases.len()).all(|phrase| has(Some(phrase))) {
-            has(None).then_some(())?;
+            if !has(None) {
+                return None;
+            }
             // Only the phone number matches, so stray groups of its digits are not highlighted.
             for passage in &mut found {
                 passage.matches.retain(|it| it.clause != index || it.phrase.is_none());
@@ -89,7 +95,14 @@ pub fn excerpts<'a>(
     let mut matching: Vec<u64> = found.iter().map(|passage| passage.key).collect();
     matching.dedup();
     matching.truncate(MATCHING_KEYS);
-    Some(Excerpts { snippets: choose(&found, query.clauses.len()), matching })
+    Some(Excerpts { snippets: choose(&found, query.clauses.len()), matching, words: words(&found) })
+}
+
+fn words(found: &[Passage<'_>]) -> Vec<String> {
+    let mut seen = HashSet::new();
+    let texts =
+        found.iter().flat_map(|passage| passage.matches.iter().map(|it| &passage.text[it.source.clone()]));
+    texts.filter(|text| seen.insert(*text)).take(WORDS).map(str::to_owned).collect()
 }
 
 /// The matches in one passage, ordered by their start.
