@@ -17,19 +17,6 @@ pub enum Unit {
     Number,
 }
 
-impl Unit {
-    /// The name in the API.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Count => "count",
-            Self::Milliseconds => "milliseconds",
-            Self::Ratio => "ratio",
-            Self::Number => "number",
-        }
-    }
-}
-
 /// A service level threshold that is one of the bounds in [`WAIT_CLASSES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Threshold(u64);

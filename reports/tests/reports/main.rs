@@ -1,1 +1,5 @@
 //! Tests of the crate's public interface.
+
+mod local;
+mod metrics;
+mod vectors;
