@@ -16,6 +16,7 @@ use super::gms::Clients;
 use super::http::address::Proxies;
 use super::live::drain::StaggeredClose;
 use super::responses::Latest;
+use super::staff::statistics::Reporting;
 use crate::files::Files;
 use crate::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
@@ -75,6 +76,8 @@ pub struct ApiState {
     pub file_relay: OnceLock<Box<dyn FileRelay>>,
     /// On a node, its messaging channels.
     pub channels: OnceLock<Arc<Channels>>,
+    /// The concurrency limits and the cache of reports.
+    pub reporting: Reporting,
     audit: Audit,
 }
 
@@ -109,6 +112,7 @@ impl ApiState {
             files,
             file_relay: OnceLock::new(),
             channels: OnceLock::new(),
+            reporting: Reporting::default(),
             audit,
         })
     }

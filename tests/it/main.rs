@@ -11,6 +11,7 @@ mod messaging;
 mod metrics;
 mod proxy;
 mod released;
+mod reports;
 mod stop;
 mod support;
 mod talk;

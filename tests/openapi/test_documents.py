@@ -11,6 +11,7 @@ import collaboration
 import contacts
 import delivery
 import notifications
+import reports
 import sending
 from channel_status import channel_status
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
@@ -211,6 +212,7 @@ class Documents(unittest.TestCase):
         asynchronous.tour(all_documents)
         notifications.tour(all_documents)
         sending.tour(all_documents)
+        reports.tour(all_documents)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")

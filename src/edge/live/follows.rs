@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::agent::event::Stage;
 use crate::center::StaffRole;
 use crate::edge::staff;
+use crate::edge::staff::statistics::today::{self, DayFigures};
 use crate::json::errors::{Code, Problem};
 use crate::json::frames::{FollowedSession, Frame, StaffServerFrame};
 use crate::runtime::watch;
@@ -37,6 +38,7 @@ pub struct Follows {
 struct Board {
     number: u64,
     shown: Option<(Arc<Overview>, u64)>,
+    today: Option<Arc<DayFigures>>,
 }
 
 /// An agent, and their conversations.
@@ -92,7 +94,7 @@ impl Connection {
         let number = at.follows.number;
         match what {
             What::Board => {
-                at.follows.board = Some(Board { number, shown: None });
+                at.follows.board = Some(Board { number, shown: None, today: None });
                 jobs::board(&self.jobs, number, at.router.overview(), true);
             }
             What::Agent(agent) => {
@@ -144,9 +146,13 @@ impl Connection {
             .shown
             .as_ref()
             .is_some_and(|(shown, version)| Arc::ptr_eq(shown, &now.overview) && *version == center.version);
-        if !is_same {
+        let today = today::latest(&self.shared, &*at.router, &self.peer.who);
+        let is_same_today = board.today.as_ref().map(Arc::as_ptr) == today.as_ref().map(Arc::as_ptr);
+        if !is_same || !is_same_today {
+            board.today.clone_from(&today);
             board.shown = Some((Arc::clone(&now.overview), center.version));
-            let board = staff::board::board(&center, &self.peer.who, &now, &at.router.queues());
+            let board =
+                staff::board::board(&center, &self.peer.who, &now, &at.router.queues(), today.as_deref());
             self.out.push_staff(&StaffServerFrame::Board { board });
         }
         jobs::board(&self.jobs, number, seen, false);

@@ -6,6 +6,7 @@ use std::time::Duration;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 
+use super::statistics::today::{self, DayFigures};
 use crate::center::{Agent, Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
@@ -38,8 +39,10 @@ pub(super) fn routes() -> Routes {
 /// own conversations. To receive changes on the staff socket, send `{"op":"follow","what":"board"}`.
 #[utoipa::path(get, path = "/v1/board", tag = "board", responses((status = 200, body = Board)))]
 async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
-    let (seen, center) = (recent_overview(&shared, &*router.0).await, router.center());
-    Ok(Json(board(&center, &caller.who, &seen, &router.queues())).into_response())
+    let (seen, today) =
+        tokio::join!(recent_overview(&shared, &*router.0), today::recent(&shared, &*router.0, &caller.who));
+    let center = router.center();
+    Ok(Json(board(&center, &caller.who, &seen, &router.queues(), today.as_deref())).into_response())
 }
 
 /// The overview of all nodes, which is refreshed first if it is old.
@@ -63,6 +66,7 @@ pub fn board<'a>(
     who: &'a Principal,
     seen: &'a Seen,
     queues: &BTreeMap<String, QueueStatus>,
+    today: Option<&'a DayFigures>,
 ) -> Board<'a> {
     let (all, view) = (&*seen.overview, View { center, who });
     let (waiting, open): (Vec<_>, Vec<_>) =
@@ -86,6 +90,7 @@ pub fn board<'a>(
         agents,
         open: open.into_iter().map(open_row).collect(),
         partial: !all.silent.is_empty(),
+        today: today.map(|figures| figures.json(center, who)),
     }
 }
 

@@ -9,6 +9,7 @@ pub mod records;
 mod responses;
 mod sessions;
 pub mod sign_in;
+pub mod statistics;
 mod threads;
 mod webhooks;
 mod workbins;
@@ -33,6 +34,7 @@ pub fn routes() -> Routes {
         .merge(sessions::routes())
         .merge(contacts::routes())
         .merge(records::routes())
+        .merge(statistics::routes())
         .merge(threads::routes())
         .merge(webhooks::routes())
         .merge(workbins::routes())

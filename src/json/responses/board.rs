@@ -22,6 +22,49 @@ pub struct Board<'a> {
     pub more: More,
     /// Whether data is missing from a node that runs an earlier release or is shutting down.
     pub partial: bool,
+    /// For supervisors, from storage level 3. It is also absent until the node has read the figures.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub today: Option<Today<'a>>,
+}
+
+/// The queues' figures since local midnight. They are refreshed every ten seconds.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct Today<'a> {
+    /// The time zone, `reports.zone`.
+    pub zone: &'a str,
+    /// The start of the day, with the zone's offset.
+    #[schema(format = DateTime)]
+    pub from: String,
+    /// Later changes may not be counted yet; null until the statistics have been computed once.
+    #[schema(required)]
+    pub as_of: Option<Moment>,
+    pub queues: Vec<TodayRow<'a>>,
+}
+
+/// One queue's figures for today.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TodayRow<'a> {
+    pub queue: &'a str,
+    pub offered: u64,
+    pub answered: u64,
+    pub abandoned: u64,
+    /// The numerator of `service_level`.
+    pub answered_in_time: u64,
+    /// The denominator of `service_level`.
+    pub service_level_base: u64,
+    /// The numerator of `asa`.
+    pub answered_wait_ms: u64,
+    /// From 0 to 1; null if the denominator is zero.
+    #[schema(required)]
+    pub service_level: Option<f64>,
+    /// The average speed of answer in milliseconds; null if nothing was answered.
+    #[schema(required)]
+    pub asa: Option<f64>,
+    /// The queue's threshold for an answer in time.
+    pub service_level_ms: u64,
+    /// The queue's target in percent.
+    pub service_level_target: u32,
 }
 
 /// A queue.

@@ -45,6 +45,7 @@ impl Recorder {
 }
 
 /// Replaces the values that differ between runs, and the error texts, which are not part of the contract.
+/// The board's `today` arrives with a later frame; the tests of reports cover it.
 fn normalized(value: Value) -> Value {
     let field = |(key, value): (String, Value)| {
         let value = match (key.as_str(), value) {
@@ -57,7 +58,7 @@ fn normalized(value: Value) -> Value {
         (key, value)
     };
     match value {
-        Value::Object(fields) => fields.into_iter().map(field).collect(),
+        Value::Object(fields) => fields.into_iter().filter(|(key, _)| key != "today").map(field).collect(),
         Value::Array(items) => items.into_iter().map(normalized).collect(),
         other => other,
     }

@@ -1,0 +1,160 @@
+//! `GET /v1/statistics/conversations`: the conversations behind a figure.
+
+use axum::Json;
+use axum::response::{IntoResponse, Response};
+use futures_util::future::try_join_all;
+use holdfast_reports::metric::{Breakdown, Metric, Subject};
+use holdfast_statistics::query::{Cursor, DrillDown};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::params::{self, malformed};
+use super::{query_problem, require_level, unavailable};
+use crate::edge::auth::Staff;
+use crate::edge::http::Params;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::records::contact_links::link_head;
+use crate::json::errors::Problem;
+use crate::json::responses::session::RecordHead;
+use crate::json::time::Moment;
+use crate::session::Head;
+use crate::shard::api::StaffRouter;
+use crate::text::normalize::fold;
+use crate::types::{SessionId, Time};
+
+const PAGE_DEFAULT: usize = 50;
+/// Each conversation of a page takes several reads.
+const PAGE_MAX: usize = 100;
+/// Heads that are read at the same time.
+const CONCURRENT_READS: usize = 25;
+
+pub(super) fn routes() -> Routes {
+    handlers![list_conversations]
+}
+
+/// A page of the conversations behind a figure.
+#[derive(Serialize, ToSchema)]
+struct ContributionList<'a> {
+    conversations: Vec<Contribution<'a>>,
+    /// Conversations of this page that still count, but whose records no longer exist.
+    erased: usize,
+    /// Conversations of this page that the caller may not open, such as one whose offer an agent declined.
+    hidden: usize,
+    /// The `cursor` of the next page; null on the last one.
+    #[schema(required)]
+    cursor: Option<String>,
+}
+
+/// What one conversation adds to a figure.
+#[derive(Serialize, ToSchema)]
+struct Contribution<'a> {
+    record: RecordHead<'a>,
+    /// The start of the latest quarter hour in which it contributes.
+    at: Moment,
+    /// The metric for this conversation alone; null if the denominator is zero.
+    #[schema(required)]
+    value: Option<f64>,
+    numerator: u64,
+    /// Only ratios and averages have one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    denominator: Option<u64>,
+}
+
+/// List the conversations behind a figure, latest quarter hour first
+///
+/// `metric` names a metric or a breakdown, and `part` one label of a breakdown. The period and the filters are
+/// those of `GET /v1/statistics`. For a ratio or an average, the list has every conversation in the numerator
+/// or the denominator.
+///
+/// A page can be short or empty and still have a `cursor`. A conversation that contributes in several quarter
+/// hours can appear again on a later page, with the rest of its contribution.
+#[utoipa::path(get, path = "/v1/statistics/conversations", tag = "statistics",
+    params(("metric" = String, Query), ("part" = Option<String>, Query), ("from" = String, Query),
+        ("to" = String, Query), ("zone" = Option<String>, Query), ("of" = Option<String>, Query),
+        ("id" = Option<String>, Query), ("unit" = Option<String>, Query), ("service" = Option<String>, Query),
+        ("channel" = Option<String>, Query), ("queue" = Option<String>, Query), ("agent" = Option<String>, Query),
+        ("bot" = Option<String>, Query), ("tag" = Option<String>, Query),
+        ("missed_deadline" = Option<String>, Query), ("time" = Option<String>, Query),
+        ("service_level" = Option<u32>, Query), ("limit" = Option<usize>, Query),
+        ("cursor" = Option<String>, Query)),
+    responses((status = 200, body = ContributionList)))]
+async fn list_conversations(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    params: Params,
+) -> Result<Response, Problem> {
+    let (center, rows) = (router.center(), router.journals().rows());
+    let (own, selection) = (params::restricted_agent(&caller)?, params::selection(&caller, &params)?);
+    require_level(&center)?;
+    let query = DrillDown {
+        selection,
+        period: params::period(&center, &params)?,
+        subject: subject(&params)?,
+        options: params::options(&params)?,
+        limit: params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_MAX),
+    };
+    let invalid = || malformed("cursor", "`cursor` must be the cursor of the previous page".into());
+    let cursor = params.text("cursor").map(|text| Cursor::parse(text).ok_or_else(invalid)).transpose()?;
+
+    let _permit = shared.reporting.reports.admit(&*shared.runtime).await?;
+    let page = query.page(&*rows, cursor).await.map_err(query_problem)?;
+    let mut heads = Vec::with_capacity(page.contributions.len());
+    for chunk in page.contributions.chunks(CONCURRENT_READS) {
+        let reads: Vec<_> = chunk.iter().map(|found| linked_head(&*router.0, found.session)).collect();
+        heads.extend(try_join_all(reads).await?);
+    }
+
+    let cursor = page.cursor.map(|cursor| cursor.to_string());
+    let mut list = ContributionList { conversations: Vec::new(), erased: 0, hidden: 0, cursor };
+    let is_visible = |head: &Head| {
+        caller.who.units.contains(&head.unit)
+            && own.is_none_or(|own| head.agents.iter().any(|agent| agent.0 == own))
+    };
+    for (found, head) in page.contributions.iter().zip(&heads) {
+        match head {
+            None => list.erased += 1,
+            Some((head, _)) if !is_visible(head) => list.hidden += 1,
+            Some((head, stamp)) => list.conversations.push(Contribution {
+                record: RecordHead::new(found.session, head).with_stamp(*stamp),
+                at: Moment(Time(found.quarter.start_millis())),
+                value: found.figure.value(),
+                numerator: found.figure.numerator,
+                denominator: found.figure.denominator,
+            }),
+        }
+    }
+    Ok(Json(list).into_response())
+}
+
+fn subject(params: &Params) -> Result<Subject, Problem> {
+    let missing = || malformed("metric", "`metric` is required: a name such as `abandoned`".into());
+    let (name, part) = (params.text("metric").map(fold).ok_or_else(missing)?, params.text("part"));
+    let (subject, has_conversations) = match (Metric::named(&name), Breakdown::named(&name)) {
+        (Some(_), _) if part.is_some() => {
+            return Err(malformed("part", format!("`part` requires a breakdown, but `{name}` is a metric")));
+        }
+        (Some(metric), _) => (Subject::Metric(metric), metric.has_conversations()),
+        (None, Some(breakdown)) => {
+            let labels: Vec<_> = breakdown.fixed_labels().into_iter().map(|label| (label, label)).collect();
+            let part = if labels.is_empty() { part } else { params.choice("part", &labels)? };
+            (Subject::Breakdown(breakdown, part.map(str::to_owned)), breakdown.has_conversations())
+        }
+        (None, None) => return Err(params::unknown_metric("metric", &name)),
+    };
+    if !has_conversations {
+        return Err(malformed("metric", format!("`{name}` measures agent time, so it has no conversations")));
+    }
+    Ok(subject)
+}
+
+/// A record's head with its contact, and the stamp of that link.
+async fn linked_head(
+    router: &dyn StaffRouter,
+    session: SessionId,
+) -> Result<Option<(Head, Option<u128>)>, Problem> {
+    let Some(mut head) = router.contacts().head(session).await.map_err(unavailable)? else { return Ok(None) };
+    let stamp = link_head(router, &mut head).await?;
+    Ok(Some((head, stamp)))
+}

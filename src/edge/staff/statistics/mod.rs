@@ -1,0 +1,78 @@
+//! Historical reports. Supervisors see their units, and agents only their own figures.
+
+mod catalog;
+mod conversations;
+mod limiter;
+mod params;
+mod report;
+pub mod today;
+
+use holdfast_statistics::query::QueryError;
+
+use self::limiter::Limiter;
+use self::today::TodayCache;
+use crate::center::Center;
+use crate::edge::resource::Routes;
+use crate::json::errors::{Code, Problem};
+use crate::store::changes::LEVEL;
+use crate::store::rows::ReadError;
+
+/// Reports and drill-downs that one node computes at the same time.
+const CONCURRENT_REPORTS: usize = 4;
+
+pub(super) fn routes() -> Routes {
+    report::routes().merge(catalog::routes()).merge(conversations::routes())
+}
+
+/// What the report routes of one node share.
+#[derive(Debug)]
+pub struct Reporting {
+    reports: Limiter,
+    pub(in crate::edge) today: TodayCache,
+}
+
+impl Default for Reporting {
+    fn default() -> Self {
+        Self { reports: Limiter::new(CONCURRENT_REPORTS), today: TodayCache::default() }
+    }
+}
+
+/// Rejects a request below the storage level of statistics.
+pub fn require_level(center: &Center) -> Result<(), Problem> {
+    if center.level >= LEVEL {
+        return Ok(());
+    }
+    let detail = "Reports require storage level 3. Add a `[reports]` section to the configuration.";
+    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
+}
+
+/// The response when the store cannot be read.
+fn unavailable(error: ReadError) -> Problem {
+    tracing::warn!(error = %error, "cannot read statistics");
+    Problem {
+        detail: "The statistics cannot be read at the moment. Please try again.".into(),
+        ..Code::Busy.into()
+    }
+}
+
+fn query_problem(error: QueryError) -> Problem {
+    let field = match error {
+        QueryError::Read(error) => return unavailable(error),
+        QueryError::Damaged(error) => {
+            tracing::error!(error = %error, "stored statistics are damaged; run `holdfast statistics rebuild`");
+            let detail =
+                "The stored statistics of this period are damaged. An administrator must rebuild them.";
+            return Problem { detail: detail.into(), ..Code::Internal.into() };
+        }
+        QueryError::TooManyRows => "step",
+        QueryError::TooManyValues => "metrics",
+        QueryError::TooManyRollups | QueryError::TooManyIntervalRows => "to",
+    };
+    Problem::field(Code::MalformedQuery, field, error.to_string())
+}
+
+/// Whether the store holds sample data.
+async fn has_sample_data(rows: &dyn crate::store::rows::Rows) -> Result<bool, ReadError> {
+    let (table, partition) = (crate::store::rows::Table::Config, bytes::Bytes::from_static(b"sample"));
+    Ok(!crate::store::reading::partition(rows, table, partition, bytes::Bytes::new()).await?.is_empty())
+}

@@ -1,0 +1,4 @@
+//! Reports, exports and search through the staff API.
+
+mod figures;
+mod support;
