@@ -1,0 +1,140 @@
+//! A task that is dropped, evicted or delayed leaves the same rows as one that is not.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering::SeqCst;
+use std::time::Duration;
+
+use holdfast_core::runtime::Runtime;
+use holdfast_core::store::changes::ChangeState;
+use holdfast_core::store::rows::Table;
+use holdfast_core::types::JournalId;
+use holdfast_statistics::progress::{day_revisions, status};
+use holdfast_statistics::stored::read_summary;
+
+use super::store::Gate;
+use super::world::{CONVERSATIONS, END, History, Running, View, World, days};
+
+/// Backfills half of each conversation and then follows their ends, until the gate holds a write back.
+async fn run_until_held(history: &History, passing: usize) -> (World, Arc<Gate>, Running) {
+    let world = history.world();
+    world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
+    let (gate, mut gated) = (Gate::new(world.store.clone(), passing), world.clone());
+    gated.rows = gate.clone();
+    let task = gated.start(1);
+    world.clock.until("the backfill", async || gate.is_holding() || world.has_passed(END.moved(-1)).await).await;
+    world.views.lock().clear();
+    let now = world.clock.now();
+    for id in world.sessions() {
+        world.announce(id, ChangeState::Archived, now).await;
+    }
+    world.clock.until("the feed", async || gate.is_holding() || world.has_passed(now).await).await;
+    (world, gate, task)
+}
+
+async fn undisturbed(history: &History) -> World {
+    let world = history.world();
+    let _task = world.start(1);
+    world.catch_up().await;
+    world
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_successor_completes_a_task_that_was_dropped_or_evicted_at_any_write() {
+    let history = History::generate().await;
+    let expected = undisturbed(&history).await;
+    assert_eq!(expected.sessions().len(), CONVERSATIONS);
+    assert!(expected.summaries().await.iter().flatten().count() > CONVERSATIONS, "working days count too");
+    for passing in 0.. {
+        let (world, gate, evicted) = run_until_held(&history, passing).await;
+        let was_held = gate.is_holding();
+        evicted.fence();
+        let _successor = world.start(2);
+        world.catch_up().await;
+        // So far the first task is as good as dead. Now its writes arrive, and it runs until its fence check.
+        for when in ["without", "with"] {
+            assert!(world.figures() == expected.figures(), "{when} the late writes after write {passing}");
+            assert_eq!(world.summaries().await, expected.summaries().await, "{when} them after write {passing}");
+            gate.open();
+            world.catch_up().await;
+        }
+        if !was_held {
+            assert!(passing > 12, "the scenario has three passes with rows, but only {passing} writes");
+            break;
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_evicted_task_stores_no_summary_and_no_progress() {
+    let history = History::generate().await;
+    let world = history.world();
+    let evicted = world.start(1);
+    world.catch_up().await;
+    let (id, before) = (world.sessions()[0], status(&*world.store).await.unwrap());
+    let summary = read_summary(&*world.store, &JournalId::Session(id)).await.unwrap();
+    evicted.fence();
+    world.announce(id, ChangeState::Redacted, world.clock.now()).await;
+    let is_writing = async || {
+        let revisions = day_revisions(&*world.store, days().first, days().last).await.unwrap();
+        revisions.values().any(|revision| *revision < 0)
+    };
+    world.clock.until("the pass", is_writing).await;
+    world.clock.sleep(Duration::from_secs(30)).await;
+    assert_eq!(status(&*world.store).await.unwrap(), before);
+    assert_eq!(read_summary(&*world.store, &JournalId::Session(id)).await.unwrap(), summary);
+}
+
+#[tokio::test(start_paused = true)]
+async fn repeated_changes_and_restarts_rewrite_nothing() {
+    let history = History::generate().await;
+    let world = undisturbed(&history).await;
+    let rows = || {
+        let mut rows = world.store.table(Table::Statistics);
+        rows.retain(|(partition, _), _| partition[0] != b'p');
+        rows
+    };
+    let before = rows();
+    let _task = world.start(2);
+    for id in world.sessions() {
+        world.announce(id, ChangeState::Open, world.clock.now()).await;
+        world.announce(id, ChangeState::Archived, world.clock.now().plus(3_000)).await;
+    }
+    // This includes the second reading of each row, and the recheck after the backfill.
+    world.clock.until("five minutes", async || world.has_passed(END.plus(300_000)).await).await;
+    assert!(rows() == before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unreachable_journal_or_store_delays_the_figures_and_loses_nothing() {
+    let history = History::generate().await;
+    let (expected, world) = (undisturbed(&history).await, history.world());
+    let id = world.sessions()[0];
+    world.views.lock().insert(id, View::Half);
+    let first = world.start(1);
+    world.catch_up().await;
+    world.views.lock().insert(id, View::Unreachable);
+    let announced = world.clock.now();
+    world.announce(id, ChangeState::Archived, announced).await;
+    world.clock.sleep(Duration::from_secs(300)).await;
+    assert!(!world.has_passed(announced).await, "`as_of` stays before the change");
+    drop(first);
+    world.store.is_down.store(true, SeqCst);
+    world.views.lock().clear();
+    let _second = world.start(2);
+    world.clock.sleep(Duration::from_secs(30)).await;
+    world.store.is_down.store(false, SeqCst);
+    world.catch_up().await;
+    assert!(world.figures() == expected.figures());
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_backfill_looks_again_at_what_changed_before_every_owner_wrote_change_rows() {
+    let history = History::generate().await;
+    let (expected, world) = (undisturbed(&history).await, history.world());
+    world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
+    let _task = world.start(1);
+    world.catch_up().await;
+    assert!(world.figures() != expected.figures());
+    world.views.lock().clear();
+    world.clock.until("the recheck", async || world.figures() == expected.figures()).await;
+}

@@ -1,0 +1,7 @@
+//! The maintenance task and the core's ports for it, on a store in memory and a simulated clock.
+
+mod interrupted;
+mod ports;
+mod repair;
+mod store;
+mod world;

@@ -1,0 +1,196 @@
+//! The journal source and the supervision of jobs, on running shards.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering::SeqCst};
+use std::time::Duration;
+
+use holdfast_core::agent::event::AgentAct;
+use holdfast_core::runtime::Runtime;
+use holdfast_core::session::event::{Actor, SessionInit};
+use holdfast_core::session::input::{Act, ActRequest};
+use holdfast_core::shard::api::background::{Lease, MaintenanceJob};
+use holdfast_core::shard::api::{Principal, StaffRouter, Wait};
+use holdfast_core::shard::{Shards, start};
+use holdfast_core::store::journal::lists::K_MAX;
+use holdfast_core::store::reading;
+use holdfast_core::store::rows::Table;
+use holdfast_core::types::{AgentId, Audience, JournalId, MessageId, PartyId, Seq, SessionId};
+use holdfast_statistics::maintenance::MaintenanceTask;
+use holdfast_statistics::stored::read_summary;
+use parking_lot::Mutex;
+
+use super::store::{Clock, Memory};
+use super::world::END;
+
+const SESSION: SessionId = SessionId([7; 16]);
+const PATIENCE: Duration = Duration::from_secs(5);
+
+const CENTER: &str = r#"
+[unit.demo]
+[queue.support]
+unit = "demo"
+[service.support]
+unit = "demo"
+queue = "support"
+timers = { absent_after = "1d", leave_after = "2d" }
+"#;
+
+fn with_agent(name: &str) -> String {
+    let hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA";
+    let account = "nick = 'A'\nunits = ['demo']\nroles = ['agent']\nqueues = ['support']";
+    format!("{CENTER}[agent.{name}]\n{account}\npassword_hash = '{hash}'\n")
+}
+
+fn ann() -> AgentId {
+    AgentId("ann".into())
+}
+
+async fn node(clock: &Arc<Clock>, store: &Arc<Memory>) -> Shards {
+    let shards = start(clock.clone(), store.clone(), 1).await.unwrap();
+    if shards.router.center().version == 0 {
+        shards.router.apply_center(0, with_agent("ann")).await.unwrap();
+    }
+    shards
+}
+
+async fn act(router: &dyn StaffRouter, by: Actor, id: &str, act: Act) -> Seq {
+    let who = Principal { by: by.clone(), roles: Vec::new(), units: vec!["demo".into()] };
+    router.ask(who, SESSION, ActRequest { by, id: MessageId(id.into()), after: None, act }).await.unwrap().seq
+}
+
+async fn agent_act(router: &dyn StaffRouter, id: &str, act: AgentAct) -> Seq {
+    router.ask_agent(ann(), MessageId(id.into()), act).await.unwrap().seq
+}
+
+async fn sign_in(router: &dyn StaffRouter) -> Seq {
+    agent_act(router, "in", AgentAct::SignIn { device: "d".into(), capacity: 1, queues: vec!["support".into()] }).await;
+    agent_act(router, "ready", AgentAct::State { ready: true, reason: None }).await
+}
+
+/// Creates a conversation in which the customer has written, and returns the seq of that message.
+async fn create(router: &dyn StaffRouter) -> Seq {
+    let customer = Actor::Party(PartyId(1));
+    let birth = SessionInit {
+        service: "support".into(),
+        unit: "demo".into(),
+        config: 1,
+        contact: Default::default(),
+        identity: None,
+        creator: customer.clone(),
+        data: Default::default(),
+        reopened: None,
+        channel: None,
+    };
+    let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
+    act(router, customer.clone(), "create", create).await;
+    act(router, customer, "m1", Act::say("hello", Audience::All)).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_source_has_every_published_event_before_and_right_after_a_takeover() {
+    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+    let first = node(&clock, &store).await;
+    let source = first.router.journals();
+    assert_eq!(source.conversation(SESSION).await, Ok(None));
+    let said = create(&*first.router).await;
+    let journal = source.conversation(SESSION).await.unwrap().unwrap();
+    assert!(!journal.is_archived && journal.replay(SESSION).seq() >= said);
+    let ready = sign_in(&*first.router).await;
+    assert!(source.agent_day(ann(), 1).await.unwrap().unwrap().events.len() as u64 >= ready.0);
+    assert_eq!(source.agent_day(ann(), 2).await, Ok(None));
+    first.stop(PATIENCE).await;
+
+    let source = node(&clock, &store).await.router.journals();
+    assert!(source.conversation(SESSION).await.unwrap().unwrap().events.starts_with(&journal.events));
+    assert!(source.agent_day(ann(), 1).await.unwrap().unwrap().events.len() as u64 >= ready.0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
+    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+    let first = node(&clock, &store).await;
+    let (router, source) = (&*first.router, first.router.journals());
+    sign_in(router).await;
+    create(router).await;
+    let held = async || router.agent(ann()).await.unwrap().held.into_keys().next();
+    clock.until("an offer", async || held().await.is_some()).await;
+    act(router, Actor::Staff(ann()), "take", Act::Accept { reservation: held().await.unwrap() }).await;
+    let is_dormant = async || {
+        source.conversation(SESSION).await.unwrap().unwrap();
+        reading::active(&*store, 0).await.unwrap().sessions() == 0
+    };
+    clock.until("dormancy", is_dormant).await;
+    let journal = source.conversation(SESSION).await.unwrap();
+    first.stop(PATIENCE).await;
+
+    // A new owner that loaded it would claim it before unloading it, which adds a row to `heads`.
+    let heads = || store.table(Table::Heads).into_keys().filter(|(partition, _)| partition[0] == b's').count();
+    let (before, second) = (heads(), node(&clock, &store).await);
+    assert_eq!(second.router.journals().conversation(SESSION).await.unwrap(), journal);
+    clock.sleep(Duration::from_secs(45)).await;
+    assert_eq!(heads(), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_backfill_counts_the_time_of_an_agent_who_is_no_longer_configured() {
+    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+    let first = node(&clock, &store).await;
+    sign_in(&*first.router).await;
+    clock.sleep(Duration::from_secs(5)).await;
+    agent_act(&*first.router, "out", AgentAct::SignOut { device: "d".into() }).await;
+    first.router.apply_center(1, with_agent("ben")).await.unwrap();
+    // The change rows are then too old for a new task to read.
+    clock.sleep(Duration::from_secs(900)).await;
+    first.stop(PATIENCE).await;
+
+    let router = node(&clock, &store).await.router;
+    let source = router.journals();
+    assert_eq!(source.agents().await, Ok([ann(), AgentId("ben".into())].into()));
+    assert_eq!(source.center_version(3).await.map(|center| center.is_some()), Ok(false));
+    router.maintain(Arc::new(MaintenanceTask::new(source)));
+    let summary = async || read_summary(&*store, &JournalId::Agent(ann(), 1)).await.unwrap();
+    clock.until("the backfill", async || summary().await.is_some()).await;
+    let stored = summary().await.unwrap();
+    assert_eq!((stored.summary.unit(), stored.config, stored.hashes.len()), ("demo", 1, 1));
+}
+
+/// Panics in its first run, uses up the timestamps in its second, and then waits.
+#[derive(Default)]
+struct Troublesome {
+    first_stamps: Arc<Mutex<Vec<i64>>>,
+    /// Each run holds a clone.
+    alive: Arc<()>,
+    runs: AtomicUsize,
+}
+
+impl MaintenanceJob for Troublesome {
+    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+        let (run, alive, stamps) = (self.runs.fetch_add(1, SeqCst), self.alive.clone(), self.first_stamps.clone());
+        Box::pin(async move {
+            let (_alive, stamp) = (alive, lease.stamp().await);
+            lease.confirm().await;
+            stamps.lock().push(stamp);
+            assert!(run > 0, "an intended panic");
+            for _ in 0..if run == 1 { K_MAX } else { 0 } {
+                lease.stamp().await;
+            }
+            std::future::pending().await
+        })
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_job_survives_a_panic_and_the_end_of_its_timestamps_and_ends_before_its_shard() {
+    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+    let (shards, job) = (node(&clock, &store).await, Arc::<Troublesome>::default());
+    shards.router.maintain(job.clone());
+    clock.until("the panic", async || job.first_stamps.lock().len() == 1).await;
+    let said = create(&*shards.router).await;
+    clock.until("a new epoch", async || job.first_stamps.lock().len() == 3).await;
+    let stamps = job.first_stamps.lock().clone();
+    assert!(stamps[0] < stamps[1] && stamps[2] > stamps[0] + i64::from(K_MAX), "{stamps:?}");
+    assert!(act(&*shards.router, Actor::Party(PartyId(1)), "m2", Act::say("again", Audience::All)).await > said);
+    assert_eq!(Arc::strong_count(&job.alive), 2);
+    shards.stop(PATIENCE).await;
+    assert_eq!(Arc::strong_count(&job.alive), 1);
+}

@@ -1,0 +1,231 @@
+//! Generated history, and maintenance tasks that a test starts, fences and drops.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::future::{pending, ready};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
+
+use bytes::Bytes;
+use futures_util::FutureExt;
+use futures_util::future::{AbortHandle, abortable};
+use holdfast_core::agent::event::AgentEvent;
+use holdfast_core::center::Center;
+use holdfast_core::runtime::Runtime;
+use holdfast_core::session::event::Event;
+use holdfast_core::shard::api::background::{
+    Journal, JournalSource, Lease, MaintenanceJob, SourceError, Sourced,
+};
+use holdfast_core::shard::api::{StaffRouter, Wait};
+use holdfast_core::shard::start;
+use holdfast_core::store::changes::{Change, ChangeState, Subject};
+use holdfast_core::store::journal::lists::ListClock;
+use holdfast_core::store::journal::{Epoch, keys};
+use holdfast_core::store::rows::{Rows, Table};
+use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_reports::{Day, Quarter};
+use holdfast_sample::{Plan, fill};
+use holdfast_statistics::aggregate::Summary;
+use holdfast_statistics::maintenance::{Check, Days, Difference, MaintenanceTask, backlog, request_rebuild};
+use holdfast_statistics::progress::status;
+use holdfast_statistics::stored::read_summary;
+use parking_lot::Mutex;
+
+use super::store::{Clock, Memory};
+
+/// 2026-03-04 at 23:50 UTC.
+pub const END: Time = Time(1_772_668_200_000);
+pub const CONVERSATIONS: usize = 8;
+
+/// Rows by partition and clustering key.
+pub type Figures = BTreeMap<(Bytes, Bytes), Bytes>;
+
+/// The days of the history.
+pub fn days() -> Days {
+    let last = Quarter::containing(END.0).day();
+    Days { first: Day(last.0 - 1), last: Day(last.0 + 1) }
+}
+
+/// Archived conversations and working days, without any statistics.
+pub struct History {
+    pub clock: Arc<Clock>,
+    pub store: Arc<Memory>,
+    pub router: Arc<dyn StaffRouter>,
+}
+
+impl History {
+    pub async fn generate() -> Self {
+        let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+        let router = start(clock.clone(), store.clone(), 1).await.unwrap().router;
+        let plan = Plan::new(CONVERSATIONS as u64, 1, END).unwrap();
+        let filled = fill(&*store, &*clock, &router.secret(), plan, |_| {}).await.unwrap();
+        router.apply_center(0, filled.center).await.unwrap();
+        Self { clock, store, router }
+    }
+
+    /// A copy of the store for the statistics. Journals are still read from the original.
+    pub fn world(&self) -> World {
+        let store = self.store.copy();
+        let (clock, journals) = (self.clock.clone(), self.router.journals());
+        World { clock, journals, rows: store.clone(), store, views: Arc::default() }
+    }
+}
+
+/// How a conversation appears instead of its record.
+#[derive(Clone, Copy)]
+pub enum View {
+    /// Open, with the first half of its events.
+    Half,
+    Unreachable,
+    Erased,
+}
+
+#[derive(Clone)]
+pub struct World {
+    pub clock: Arc<Clock>,
+    pub store: Arc<Memory>,
+    /// What a task uses to reach `store`.
+    pub rows: Arc<dyn Rows>,
+    pub views: Arc<Mutex<BTreeMap<SessionId, View>>>,
+    journals: Arc<dyn JournalSource>,
+}
+
+impl JournalSource for World {
+    fn rows(&self) -> Arc<dyn Rows> {
+        self.rows.clone()
+    }
+
+    fn runtime(&self) -> Arc<dyn Runtime> {
+        self.clock.clone()
+    }
+
+    fn center(&self) -> Arc<Center> {
+        self.journals.center()
+    }
+
+    fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {
+        self.journals.center_version(version)
+    }
+
+    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+        self.journals.agents()
+    }
+
+    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+        let (view, read) = (self.views.lock().get(&id).copied(), self.journals.conversation(id));
+        Box::pin(async move {
+            match (view, read.await?) {
+                (None, journal) => Ok(journal),
+                (Some(View::Unreachable), _) => Err(SourceError::Unavailable("no owner".into())),
+                (Some(View::Erased), _) | (Some(View::Half), None) => Ok(None),
+                (Some(View::Half), Some(Journal { mut events, .. })) => {
+                    events.truncate(events.len() / 2);
+                    Ok(Some(Journal { events, is_archived: false }))
+                }
+            }
+        })
+    }
+
+    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {
+        self.journals.agent_day(agent, run)
+    }
+}
+
+struct TestLease {
+    stamps: Mutex<ListClock>,
+    is_fenced: AtomicBool,
+}
+
+impl Lease for TestLease {
+    fn stamp(&self) -> Wait<i64> {
+        Box::pin(ready(self.stamps.lock().draw()))
+    }
+
+    fn confirm(&self) -> Wait<()> {
+        if self.is_fenced.load(SeqCst) { Box::pin(pending()) } else { Box::pin(ready(())) }
+    }
+}
+
+/// A running task, which ends when this is dropped.
+pub struct Running(Arc<TestLease>, AbortHandle);
+
+impl Running {
+    pub fn fence(&self) {
+        self.0.is_fenced.store(true, SeqCst);
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        self.1.abort();
+    }
+}
+
+impl World {
+    pub fn start(&self, epoch: u32) -> Running {
+        let stamps = Mutex::new(ListClock::new(Epoch::new(1, epoch)));
+        let lease = Arc::new(TestLease { stamps, is_fenced: AtomicBool::new(false) });
+        let (task, abort) = abortable(MaintenanceTask::new(Arc::new(self.clone())).run(lease.clone()));
+        self.clock.spawn(Box::pin(task.map(drop)));
+        Running(lease, abort)
+    }
+
+    /// Every journal that has a record.
+    pub fn journals(&self) -> BTreeSet<JournalId> {
+        self.store.table(Table::Records).keys().map(|(partition, _)| keys::parse_journal(partition).unwrap()).collect()
+    }
+
+    pub fn sessions(&self) -> Vec<SessionId> {
+        let sessions = self.journals().into_iter().filter_map(|id| match id {
+            JournalId::Session(session) => Some(session),
+            JournalId::Agent(..) => None,
+        });
+        sessions.collect()
+    }
+
+    /// Stores the change row of a conversation's last event.
+    pub async fn announce(&self, id: SessionId, state: ChangeState, at: Time) {
+        let seq = Seq(self.journals.conversation(id).await.unwrap().unwrap().events.len() as u64);
+        let subject = Subject::Journal(JournalId::Session(id));
+        self.store.apply(Change { at, subject, seq, state, unit: String::new() }.put());
+    }
+
+    pub async fn has_passed(&self, at: Time) -> bool {
+        status(&*self.store).await.is_ok_and(|status| !status.is_backfilling && status.as_of > Some(at))
+    }
+
+    pub async fn catch_up(&self) {
+        let now = self.clock.now();
+        self.clock.until("the task to catch up", async || self.has_passed(now).await).await;
+    }
+
+    /// The interval and rollup rows that are not empty.
+    pub fn figures(&self) -> Figures {
+        let rows = self.store.table(Table::Statistics).into_iter().map(|(key, (_, value))| (key, value));
+        rows.filter(|((partition, _), value)| b"iqd".contains(&partition[0]) && value.len() > 1).collect()
+    }
+
+    pub async fn summaries(&self) -> Vec<Option<(Seq, ChangeState, Summary)>> {
+        let mut summaries = Vec::new();
+        for id in self.journals() {
+            let stored = read_summary(&*self.store, &id).await.unwrap();
+            summaries.push(stored.map(|stored| (stored.seq, stored.state, stored.summary)));
+        }
+        summaries
+    }
+
+    pub async fn check(&self, days: Days) -> BTreeSet<Difference> {
+        let (mut differences, mut next) = (BTreeSet::new(), Some(Check::new(days)));
+        while let Some(check) = next {
+            let check = Check::resume(days, &check.to_bytes()).unwrap();
+            let page = check.page(Arc::new(self.clone())).await.unwrap();
+            differences.extend(page.differences);
+            next = page.next;
+        }
+        differences
+    }
+
+    pub async fn rebuild(&self, days: Days) {
+        request_rebuild(&*self.store, &*self.clock, days).await.unwrap();
+        self.clock.until("the rebuild", async || backlog(&*self.store).await.unwrap().rebuilds.is_empty()).await;
+    }
+}
