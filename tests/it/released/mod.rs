@@ -5,6 +5,7 @@
 mod first_release;
 mod lists;
 mod record;
+mod reports;
 mod story;
 
 use std::path::Path;

@@ -21,7 +21,10 @@ async fn run_until_held(history: &History, passing: usize) -> (World, Arc<Gate>,
     let (gate, mut gated) = (Gate::new(world.store.clone(), passing), world.clone());
     gated.rows = gate.clone();
     let task = gated.start(1);
-    world.clock.until("the backfill", async || gate.is_holding() || world.has_passed(END.moved(-1)).await).await;
+    world
+        .clock
+        .until("the backfill", async || gate.is_holding() || world.has_passed(END.moved(-1)).await)
+        .await;
     world.views.lock().clear();
     let now = world.clock.now();
     for id in world.sessions() {
@@ -53,7 +56,11 @@ async fn a_successor_completes_a_task_that_was_dropped_or_evicted_at_any_write()
         // So far the first task is as good as dead. Now its writes arrive, and it runs until its fence check.
         for when in ["without", "with"] {
             assert!(world.figures() == expected.figures(), "{when} the late writes after write {passing}");
-            assert_eq!(world.summaries().await, expected.summaries().await, "{when} them after write {passing}");
+            assert_eq!(
+                world.summaries().await,
+                expected.summaries().await,
+                "{when} them after write {passing}"
+            );
             gate.open();
             world.catch_up().await;
         }

@@ -63,7 +63,12 @@ async fn agent_act(router: &dyn StaffRouter, id: &str, act: AgentAct) -> Seq {
 }
 
 async fn sign_in(router: &dyn StaffRouter) -> Seq {
-    agent_act(router, "in", AgentAct::SignIn { device: "d".into(), capacity: 1, queues: vec!["support".into()] }).await;
+    agent_act(
+        router,
+        "in",
+        AgentAct::SignIn { device: "d".into(), capacity: 1, queues: vec!["support".into()] },
+    )
+    .await;
     agent_act(router, "ready", AgentAct::State { ready: true, reason: None }).await
 }
 
@@ -124,7 +129,8 @@ async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
     first.stop(PATIENCE).await;
 
     // A new owner that loaded it would claim it before unloading it, which adds a row to `heads`.
-    let heads = || store.table(Table::Heads).into_keys().filter(|(partition, _)| partition[0] == b's').count();
+    let heads =
+        || store.table(Table::Heads).into_keys().filter(|(partition, _)| partition[0] == b's').count();
     let (before, second) = (heads(), node(&clock, &store).await);
     assert_eq!(second.router.journals().conversation(SESSION).await.unwrap(), journal);
     clock.sleep(Duration::from_secs(45)).await;
@@ -165,7 +171,8 @@ struct Troublesome {
 
 impl MaintenanceJob for Troublesome {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
-        let (run, alive, stamps) = (self.runs.fetch_add(1, SeqCst), self.alive.clone(), self.first_stamps.clone());
+        let (run, alive, stamps) =
+            (self.runs.fetch_add(1, SeqCst), self.alive.clone(), self.first_stamps.clone());
         Box::pin(async move {
             let (_alive, stamp) = (alive, lease.stamp().await);
             lease.confirm().await;
@@ -189,7 +196,9 @@ async fn a_job_survives_a_panic_and_the_end_of_its_timestamps_and_ends_before_it
     clock.until("a new epoch", async || job.first_stamps.lock().len() == 3).await;
     let stamps = job.first_stamps.lock().clone();
     assert!(stamps[0] < stamps[1] && stamps[2] > stamps[0] + i64::from(K_MAX), "{stamps:?}");
-    assert!(act(&*shards.router, Actor::Party(PartyId(1)), "m2", Act::say("again", Audience::All)).await > said);
+    assert!(
+        act(&*shards.router, Actor::Party(PartyId(1)), "m2", Act::say("again", Audience::All)).await > said
+    );
     assert_eq!(Arc::strong_count(&job.alive), 2);
     shards.stop(PATIENCE).await;
     assert_eq!(Arc::strong_count(&job.alive), 1);

@@ -22,7 +22,8 @@ use super::world::{CONVERSATIONS, END, History, View, World, days};
 
 /// The key and the quarter hour of a journal's first interval row.
 fn first_interval(world: &World, id: &JournalId) -> ((Bytes, Bytes), Quarter) {
-    let is_own = |(partition, clustering): &(Bytes, Bytes)| partition[0] == b'i' && *clustering == keys::journal(id);
+    let is_own =
+        |(partition, clustering): &(Bytes, Bytes)| partition[0] == b'i' && *clustering == keys::journal(id);
     let key = world.figures().into_keys().find(is_own).expect("an interval row");
     let quarter = Quarter(u32::from_be_bytes(key.0[1..].try_into().unwrap()));
     (key, quarter)
@@ -62,8 +63,11 @@ async fn a_check_names_each_kind_of_damage_and_a_rebuild_repairs_it() {
     damage(&first_rollup(&world, b'q'), Some(Bytes::from_static(b"junk")));
     damage(&first_rollup(&world, b'd'), None);
 
-    let (rollups, others): (BTreeSet<_>, BTreeSet<_>) =
-        world.check(days()).await.into_iter().partition(|difference| matches!(difference, Difference::Rollup(..)));
+    let (rollups, others): (BTreeSet<_>, BTreeSet<_>) = world
+        .check(days())
+        .await
+        .into_iter()
+        .partition(|difference| matches!(difference, Difference::Rollup(..)));
     let expected = BTreeSet::from([
         Difference::Interval(ids[0].clone(), lost.1),
         Difference::Interval(ids[1].clone(), garbled.1),
@@ -99,7 +103,10 @@ async fn an_undecodable_record_is_skipped_and_named() {
     let counted = world.summaries().await.into_iter().take(CONVERSATIONS).map(|summary| summary.is_some());
     assert_eq!(counted.collect::<Vec<_>>(), (0..CONVERSATIONS).map(|index| index > 0).collect::<Vec<_>>());
     let named: Vec<_> = world.check(days()).await.iter().map(ToString::to_string).collect();
-    assert!(named.len() == 1 && named[0].starts_with(&format!("conversation {session} cannot be read")), "{named:?}");
+    assert!(
+        named.len() == 1 && named[0].starts_with(&format!("conversation {session} cannot be read")),
+        "{named:?}"
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -133,7 +140,8 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
     world.views.lock().clear();
     world.announce(id, ChangeState::Archived, END.moved(-3_600_000)).await;
     let today = Quarter::containing(END.0).day().0.to_be_bytes();
-    let is_todays = |(partition, clustering): &(Bytes, Bytes)| partition[0] == b'd' && clustering.starts_with(&today);
+    let is_todays =
+        |(partition, clustering): &(Bytes, Bytes)| partition[0] == b'd' && clustering.starts_with(&today);
     world.store.damage(Table::Statistics, &world.figures().into_keys().rfind(is_todays).unwrap(), None);
 
     // The history's zone is Berlin, where it is 02:00 at 01:00 UTC.
@@ -148,7 +156,8 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
     assert!(metrics::reports().statistics_repairs.get() > repairs);
     drop(task);
 
-    let has_change = || world.store.table(Table::Changes).keys().any(|(_, clustering)| !clustering.is_empty());
+    let has_change =
+        || world.store.table(Table::Changes).keys().any(|(_, clustering)| !clustering.is_empty());
     world.clock.sleep(Duration::from_millis(RETENTION)).await;
     assert!(has_change());
     let _task = world.start(3);
@@ -158,7 +167,8 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
 #[tokio::test(start_paused = true)]
 async fn requests_for_rebuilds_and_cursors_of_checks_are_bounded() {
     let (store, clock) = (Memory::default(), Clock::starting(END));
-    let request = async |first| request_rebuild(&store, &*clock, Days { first: Day(first), last: Day(9) }).await;
+    let request =
+        async |first| request_rebuild(&store, &*clock, Days { first: Day(first), last: Day(9) }).await;
     let first = request(0).await.unwrap();
     assert_eq!(request(0).await.unwrap(), first);
     for day in 1..8 {

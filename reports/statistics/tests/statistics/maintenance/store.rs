@@ -36,7 +36,9 @@ impl Memory {
         let mut all = BTreeMap::new();
         for ((_, partition), rows) in self.partitions.lock().iter().filter(|((own, _), _)| *own == table) {
             for (clustering, (timestamp, value)) in rows {
-                all.extend(value.clone().map(|value| ((partition.clone(), clustering.clone()), (*timestamp, value))));
+                all.extend(
+                    value.clone().map(|value| ((partition.clone(), clustering.clone()), (*timestamp, value))),
+                );
             }
         }
         all
@@ -45,7 +47,8 @@ impl Memory {
     /// Replaces or removes a row without changing its timestamp, as a faulty disk would.
     pub fn damage(&self, table: Table, (partition, clustering): &(Bytes, Bytes), value: Option<Bytes>) {
         let mut partitions = self.partitions.lock();
-        partitions.entry((table, partition.clone())).or_default().entry(clustering.clone()).or_default().1 = value;
+        partitions.entry((table, partition.clone())).or_default().entry(clustering.clone()).or_default().1 =
+            value;
     }
 
     pub fn apply(&self, mutation: Mutation) {
@@ -57,10 +60,13 @@ impl Memory {
             Mutation::Delete { table, partition, clustering, timestamp } => {
                 (table, partition, clustering, (timestamp, None))
             }
-            Mutation::DeletePartition { table, partition } => return drop(partitions.remove(&(table, partition))),
+            Mutation::DeletePartition { table, partition } => {
+                return drop(partitions.remove(&(table, partition)));
+            }
         };
         let rank = |(timestamp, value): &(i64, Option<Bytes>)| (*timestamp, value.is_none(), value.clone());
-        let row = partitions.entry((table, partition)).or_default().entry(clustering).or_insert((i64::MIN, None));
+        let row =
+            partitions.entry((table, partition)).or_default().entry(clustering).or_insert((i64::MIN, None));
         if rank(&new) > rank(row) {
             *row = new;
         }
@@ -86,7 +92,8 @@ impl Rows for Memory {
         }
         let partitions = self.partitions.lock();
         let all = partitions.get(&(slice.table, slice.partition)).into_iter().flatten();
-        let wanted = all.filter(|(key, _)| **key >= slice.from && slice.to.as_ref().is_none_or(|to| *key < to));
+        let wanted =
+            all.filter(|(key, _)| **key >= slice.from && slice.to.as_ref().is_none_or(|to| *key < to));
         let row = |(key, (_, value)): (&Bytes, &(i64, Option<Bytes>))| {
             Some(Row { clustering: key.clone(), value: value.clone()? })
         };

@@ -171,7 +171,11 @@ impl World {
 
     /// Every journal that has a record.
     pub fn journals(&self) -> BTreeSet<JournalId> {
-        self.store.table(Table::Records).keys().map(|(partition, _)| keys::parse_journal(partition).unwrap()).collect()
+        self.store
+            .table(Table::Records)
+            .keys()
+            .map(|(partition, _)| keys::parse_journal(partition).unwrap())
+            .collect()
     }
 
     pub fn sessions(&self) -> Vec<SessionId> {
@@ -226,6 +230,8 @@ impl World {
 
     pub async fn rebuild(&self, days: Days) {
         request_rebuild(&*self.store, &*self.clock, days).await.unwrap();
-        self.clock.until("the rebuild", async || backlog(&*self.store).await.unwrap().rebuilds.is_empty()).await;
+        self.clock
+            .until("the rebuild", async || backlog(&*self.store).await.unwrap().rebuilds.is_empty())
+            .await;
     }
 }

@@ -1,0 +1,98 @@
+//! Reports include what earlier releases stored, and `holdfast statistics` checks and rebuilds them.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use super::story::{plan, releases};
+use super::unpack;
+use crate::support::http::ask;
+use crate::support::node::KEY;
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Desk, Node};
+
+/// The exit code, and the output followed by the errors.
+async fn statistics(node: &Node, arguments: &str) -> (i32, String) {
+    let arguments: Vec<_> = ["statistics"].into_iter().chain(arguments.split(' ')).collect();
+    let output = node.command_line(&arguments).await;
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+    (output.status.code().expect("an exit code"), text)
+}
+
+async fn upgrade_and_report(folder: &Path) {
+    let plan = plan(folder);
+    unpack(folder, &plan.data());
+    let node = plan.start().await;
+    let key = Agent::with_token(&node, KEY);
+    let records = key.ask("GET", "/v1/records?from=2020-01-01&limit=100").send().await.good();
+    let records = records["records"].as_array().expect("a list");
+    let day = |record: Option<&Value>| {
+        record.and_then(|record| record["started"].as_str()).expect("a time")[..10].to_owned()
+    };
+    let (first, last) = (day(records.last()), day(records.first()));
+    let report = format!("/v1/statistics?from={first}&to={last}&metrics=started,handled,signed_in_time");
+    let days = format!("--from {first} --to {last}");
+
+    let rejected = key.ask("GET", &report).send().await;
+    assert_eq!((rejected.status, rejected.code().as_str()), (409, "level_too_low"));
+    let (code, output) = statistics(&node, &format!("check {days}")).await;
+    assert!(code == 1 && output.contains("add a `[reports]` section"), "{output}");
+
+    let active = node.admin("GET", "/v1/config").send().await;
+    let upgraded = format!("{}\n[reports]\nzone = \"UTC\"\n", active.text);
+    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(upgraded).send().await.good();
+    let totals = until("the backfill", || async {
+        let report = key.ask("GET", &report).send().await.good();
+        (report["backfilling"] == false).then(|| report["total"]["metrics"].clone())
+    })
+    .await;
+    assert_eq!(totals["started"], records.len(), "{}: {totals}", folder.display());
+    assert!(totals["handled"].as_u64() > Some(0) && totals["signed_in_time"].as_u64() > Some(0), "{totals}");
+    let (code, output) = statistics(&node, &format!("check {days}")).await;
+    assert!(code == 0 && output.ends_with("Differences: 0.\n"), "{}: {output}", folder.display());
+}
+
+#[tokio::test]
+async fn the_conversations_of_released_stores_are_reported_after_the_level_is_raised() {
+    let folders = releases();
+    futures_util::future::join_all(folders.iter().map(|folder| upgrade_and_report(folder))).await;
+}
+
+#[tokio::test]
+async fn only_admins_check_and_rebuild_and_only_valid_ranges() {
+    let node = Node::start().await;
+    Customer::create(&node, "support").await.send("m1", "Hello").await.good();
+    let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY);
+    desk.follows(include_str!("../../../docs/reports/operations.md"), &[]).await;
+    let (code, output) = statistics(&node, "status").await;
+    assert!(
+        code == 0 && output.starts_with("Statistics are current as of 2") && output.lines().count() == 1,
+        "{output}"
+    );
+    for action in ["check statistics", "rebuild statistics"] {
+        assert!(node.log().lines().any(|line| line.contains("audit") && line.contains(action)), "{action}");
+    }
+
+    let agent = Agent::sign_in(&node, "ann").await;
+    for (method, path) in [("GET", "status"), ("GET", "check"), ("POST", "rebuild")] {
+        let request = || ask(method, &format!("{}/statistics/{path}", node.ops()));
+        assert_eq!(request().send().await.status, 401);
+        assert_eq!(request().bearer(&agent.token).send().await.status, 403);
+    }
+    for (from, to, message) in [
+        ("2026-03-02", "2026-03-01", "`to` must not be before `from`"),
+        ("2020-01-01", "2026-03-01", "at most 1100 days"),
+        ("2026-02-30", "2026-03-01", "`from` must be a UTC date"),
+        ("2026-03-01", "2026-03-01T10:00Z", "`to` must be a UTC date"),
+    ] {
+        let (code, output) = statistics(&node, &format!("rebuild --from {from} --to {to}")).await;
+        assert!(code == 2 && output.contains(message), "{output}");
+        let check = node.admin("GET", &format!("/statistics/check?from={from}&to={to}"));
+        let rebuild = node.admin("POST", "/statistics/rebuild").json(&json!({ "from": from, "to": to }));
+        for answer in [check.send().await, rebuild.send().await] {
+            assert!(answer.status == 422 && answer.text.contains(message), "{}", answer.text);
+        }
+    }
+    let forged = node.admin("GET", "/statistics/check?from=2026-03-01&to=2026-03-01&cursor=AQ").send().await;
+    assert!(forged.status == 422 && forged.text.contains("`cursor`"), "{}", forged.text);
+}
