@@ -193,7 +193,7 @@ pub static METRICS: &[Metric] = &[
     total("missed_next_reply", "Missed next replies", Count, &[MissedNextReply],
         "Missed deadlines for a later reply."),
     total("missed_idle", "Missed idle deadlines", Count, &[MissedIdle],
-        "Missed deadlines for a conversation in which nobody wrote."),
+        "Times that the assigned agent sent the customer nothing for longer than the idle limit."),
 ];
 
 #[rustfmt::skip]
