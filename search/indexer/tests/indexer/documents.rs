@@ -1,0 +1,111 @@
+use holdfast_core::center::{Center, Source, parse};
+use holdfast_core::session::RecordState;
+use holdfast_core::session::content::{Action, Answer, Content, Item, Kind, Rich};
+use holdfast_core::session::event::{DeadlineKind, EventKind, Notice, ReplyDeadlineMissed, TagChange};
+use holdfast_core::types::{Audience, Time};
+use holdfast_indexer::{Key, conversation_excerpts, parse_query, state_filter};
+use holdfast_search::Filter;
+
+use crate::conversation::{Conversation, data, map};
+
+#[test]
+fn a_document_holds_the_text_that_people_see() {
+    let mut conversation = Conversation::new(1, Time(5));
+    let action = Action { id: "action-id".into(), title: "Buy".into(), url: None };
+    let card = Item { id: "card-id".into(), title: "Boots".into(), actions: vec![action], ..Item::default() };
+    let content = Content { kind: Kind::Cards, button: None, multiple: false, items: vec![card] };
+    let answer = Answer { values: vec![("field-id".into(), "Elm Street".into())], ..Answer::default() };
+    let rich =
+        |text: &str, rich| EventKind::Message { text: text.into(), rich: Some(Box::new(rich)), meta: None };
+    let file = Notice::File {
+        file: "file-id".into(),
+        name: "bill.pdf".into(),
+        bytes: 1,
+        mime: "a/b".into(),
+        meta: None,
+    };
+    for what in [
+        rich("New Boots", Rich::Content(content)),
+        rich("Sent", Rich::Answer(answer)),
+        rich("Hi", Rich::Attributes(map(&[("key", "opaque")]))),
+        EventKind::Notice(file),
+        EventKind::Notice(Notice::Custom { name: "name".into(), data: "for programs".into() }),
+    ] {
+        conversation.push(Audience::All, what);
+    }
+    conversation.push(Audience::Supervisors, EventKind::Note { text: "Watch this".into() });
+    let document = conversation.document();
+    let expected = "+49 30 23125007|gold|Carla|Ann|New Boots|Buy|Sent|Elm Street|Hi|bill.pdf";
+    assert_eq!(document.text.join("|"), expected);
+    assert_eq!(document.restricted_text, ["Watch this"]);
+    assert_eq!((document.time, document.version), (5, 9));
+}
+
+#[test]
+fn filters_see_only_what_all_staff_see() {
+    let mut conversation = Conversation::new(1, Time(5));
+    let has = |conversation: &Conversation, Filter { name, any_of }| {
+        conversation.document().keys.iter().any(|(key, value)| *key == name && any_of.contains(value))
+    };
+    assert!(has(&conversation, Key::MissedDeadline.is("none")));
+    let missed = ReplyDeadlineMissed { kind: DeadlineKind::FirstReply, agent: None };
+    for what in [
+        data("customer.tier", "silver"),
+        EventKind::Disposition { code: "Sold".into() },
+        EventKind::TagsChanged(TagChange { add: vec!["vip".into()], ..TagChange::default() }),
+        EventKind::ReplyDeadlineMissed(missed),
+    ] {
+        conversation.push(Audience::Staff, what);
+    }
+    conversation.push(Audience::Supervisors, data("customer.tier", "hidden"));
+    for (filter, expected) in [
+        (Key::Service.is("help"), true),
+        (Key::Channel.is("web"), true),
+        (Key::Disposition.is("SOLD"), true),
+        (Key::Tag.is("vip"), true),
+        (Key::MissedDeadline.is("first"), true),
+        (Key::MissedDeadline.is("none"), false),
+        (Key::Contact("phone").is("+49 30 23125007"), true),
+        (Key::Data("system.sample").is("yes"), true),
+        (Key::Data("customer.tier").is("silver"), true),
+        (Key::Data("customer.tier").is("gold"), false),
+        (Key::Data("customer.tier").is("hidden"), false),
+        (state_filter(&[RecordState::New]), true),
+        (state_filter(&[RecordState::Closed]), false),
+    ] {
+        assert_eq!(has(&conversation, filter.clone()), expected, "{filter:?}");
+    }
+}
+
+#[test]
+fn each_audience_has_its_own_mebibyte() {
+    let mut conversation = Conversation::new(1, Time(5));
+    for audience in [Audience::Supervisors, Audience::All] {
+        for _ in 0..40 {
+            conversation.push(audience, EventKind::message("€".repeat(10_000)));
+        }
+    }
+    let document = conversation.saying("late").document();
+    for text in [document.text, document.restricted_text] {
+        assert!(((1 << 20) - 2..=1 << 20).contains(&text.concat().len()));
+        assert!(text.last().unwrap().ends_with('€'));
+    }
+}
+
+#[test]
+fn phone_numbers_match_with_and_without_a_region() {
+    let german =
+        parse(&[Source { name: "center.toml", text: "[contacts]\nphone_region = \"DE\"\n" }]).unwrap();
+    let conversation = Conversation::new(1, Time(5)).saying("or 0171/3920042");
+    let found = |typed: &str, center: &Center| {
+        conversation_excerpts(&parse_query(typed, center).unwrap(), &conversation.events, center)
+            .map(|it| it.words)
+    };
+    for center in [&german, &Center::default()] {
+        for typed in ["030 231 250 07", "+493023125007", "0049 3023125007", "493023125007"] {
+            assert_eq!(found(typed, center).unwrap(), ["+49 30 23125007"], "{typed}");
+        }
+        assert_eq!(found("+491713920042", center).unwrap(), ["0171/3920042"]);
+        assert_eq!(found("+493023125008", center), None);
+    }
+}

@@ -1,0 +1,187 @@
+use std::sync::atomic::Ordering::Relaxed;
+
+use holdfast_core::center::Center;
+use holdfast_core::contact::{EntryId, Item};
+use holdfast_core::metrics;
+use holdfast_core::session::event::EventKind;
+use holdfast_core::shard::api::background::SourceError;
+use holdfast_core::store::changes::{Change, ChangeState, Subject};
+use holdfast_core::store::contacts::{keys, rows};
+use holdfast_core::store::rows::{Mutation, Table};
+use holdfast_core::types::{AgentId, ContactId, JournalId};
+use holdfast_indexer::{Kind, Search, Status, item_excerpts, parse_query};
+use holdfast_search::Request;
+
+use crate::conversation::{Conversation, UNIT};
+use crate::node::{DAY, HOUR, Node, START};
+
+#[tokio::test]
+async fn the_index_follows_the_feed() {
+    let mut node = Node::new();
+    node.start_and_complete().await;
+    let agent = Subject::Journal(JournalId::Agent(AgentId("ann".into()), 1));
+    node.write([node.change_of(agent, ChangeState::Open).put()]).await;
+    let first = Conversation::new(1, START).saying("hello");
+    node.publish(&first, ChangeState::Open).await;
+    node.expect("hello", &[1]).await;
+
+    let mut first = first.saying("my secret");
+    node.publish(&first, ChangeState::Archived).await;
+    node.expect("hello secret", &[1]).await;
+    let elsewhere =
+        Search { kind: Kind::Conversation, units: vec!["sales".into()], request: Request::default() };
+    assert_eq!(node.indexer().search(elsewhere).await.unwrap().page.total, 0);
+
+    node.write([node.change(&first, ChangeState::Archived).put()]).await;
+    node.publish(&Conversation::new(2, START.plus(1)).saying("hello"), ChangeState::Archived).await;
+    node.expect("hello", &[2, 1]).await;
+    assert_eq!(node.reads(&first), 2, "a change that is indexed needs no read");
+
+    first.events.last_mut().unwrap().what = EventKind::message("removed");
+    node.publish(&first, ChangeState::Redacted).await;
+    node.expect("removed", &[1]).await;
+    node.expect("secret", &[]).await;
+
+    node.source.journals.lock().remove(&first.id);
+    node.write([node.change(&first, ChangeState::Erased).put()]).await;
+    node.expect("hello", &[2]).await;
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn a_conversation_that_cannot_be_read_delays_no_other() {
+    let mut node = Node::new();
+    node.start_and_complete().await;
+    let [unavailable, unreadable, short, good] =
+        [1, 2, 3, 4].map(|it| Conversation::new(it, START).saying("hello"));
+    node.source.journals.lock().extend([
+        (unavailable.id, Err(SourceError::Unavailable("no owner".into()))),
+        (unreadable.id, Err(SourceError::Unreadable("damaged".into()))),
+        (short.id, Ok(short.events[..3].to_vec())),
+    ]);
+    node.write([&unavailable, &unreadable, &short].map(|it| node.change(it, ChangeState::Open).put())).await;
+    node.publish(&good, ChangeState::Open).await;
+    node.expect("hello", &[4]).await;
+
+    node.stop().await;
+    node.store(&[unavailable, short]).await;
+    node.start();
+    node.expect("hello", &[1, 3, 4]).await;
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn items_are_indexed_apart_from_conversations() {
+    let item = |id, at| Item {
+        id: EntryId(id),
+        contact: ContactId([7; 16]),
+        unit: UNIT.to_owned(),
+        kind: "email".to_owned(),
+        at,
+        title: "Invoice".to_owned(),
+        text: Some("It is overdue".to_owned()),
+        url: None,
+        content: 1,
+    };
+    let mut node = Node::new();
+    node.write(rows::put_item(&item(1, START.moved(-1_000)), 1)).await;
+    node.start_and_complete().await;
+    let expect = async |numbers: &[u128]| {
+        let found = async || node.search(Kind::Item, "overdue invoice").await.unwrap().page.hits;
+        node.until("items", async || {
+            found().await.iter().map(|hit| u128::from_be_bytes(hit.id)).eq(numbers.to_vec())
+        })
+        .await;
+    };
+    expect(&[1]).await;
+    node.write(rows::put_item(&item(2, START), 1)).await;
+    node.write([node.change_of(Subject::Item(EntryId(2)), ChangeState::Item).put()]).await;
+    expect(&[2, 1]).await;
+    node.expect("invoice", &[]).await;
+
+    node.write([Mutation::DeletePartition { table: Table::Contacts, partition: keys::item(EntryId(1)) }])
+        .await;
+    node.write([node.change_of(Subject::Item(EntryId(1)), ChangeState::Erased).put()]).await;
+    expect(&[2]).await;
+    let query = parse_query("overdue", &Center::default()).unwrap();
+    assert_eq!(item_excerpts(&query, &item(2, START), &Center::default()).unwrap().matching, [1]);
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn the_night_finds_late_rows_and_purges_erased_text() {
+    let mut node = Node::new();
+    let conversations =
+        [1, 2, 3, 4].map(|number| Conversation::new(number, START.moved(-172_800_000)).saying("hello"));
+    node.store(&conversations).await;
+    node.start_and_complete().await;
+    node.skip(HOUR);
+    node.source.journals.lock().remove(&conversations[0].id);
+    node.write([node.change(&conversations[0], ChangeState::Erased).put()]).await;
+    node.expect("hello", &[2, 3, 4]).await;
+    let has_deletions = || node.files().0.iter().any(|name| name.ends_with(".del"));
+    assert!(has_deletions());
+
+    // The clock of this row's writer is half an hour behind.
+    let late = Conversation::new(5, START.plus(HOUR / 2)).saying("late");
+    node.store(std::slice::from_ref(&late)).await;
+    node.write([Change { at: late.started, ..node.change(&late, ChangeState::Archived) }.put()]).await;
+    node.publish(&Conversation::new(6, START).saying("timely"), ChangeState::Archived).await;
+    node.expect("timely", &[6]).await;
+    assert_eq!(node.reads(&late), 0);
+
+    node.skip(DAY);
+    node.expect("late", &[5]).await;
+    node.until("the purge", async || !has_deletions()).await;
+    node.expect("hello", &[2, 3, 4]).await;
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn low_disk_space_pauses_indexing_but_not_searching() {
+    let mut node = Node::new();
+    node.store(&[Conversation::new(1, START).saying("hello")]).await;
+    node.start_and_complete().await;
+    node.stop().await;
+    node.options.reserve = u64::MAX;
+    let new = Conversation::new(2, START).saying("hello");
+    node.publish(&new, ChangeState::Archived).await;
+    node.skip(5 * HOUR);
+    node.start_and_complete().await;
+    // The tests share the gauge, and only this one is five hours behind.
+    let lag = async || (18_000..18_600).contains(&metrics::reports().search_behind.get());
+    node.until("the lag in the metric", lag).await;
+    node.expect("hello", &[1]).await;
+    assert_eq!(node.reads(&new), 0);
+
+    node.stop().await;
+    node.options.reserve = 0;
+    node.start();
+    node.expect("hello", &[1, 2]).await;
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn nothing_happens_below_level_3_and_an_empty_index_commits_nothing() {
+    let mut node = Node::new();
+    node.source.level.store(2, Relaxed);
+    node.start();
+    // Another node completes its index meanwhile.
+    let mut other = Node::new();
+    other.start_and_complete().await;
+    other.stop().await;
+    assert!(!other.files().1.contains("payload"));
+    assert_eq!(node.indexer().status(), Status::Unavailable);
+    assert!(node.search(Kind::Conversation, "hello").await.is_none() && !node.options.directory.exists());
+
+    let conversation = Conversation::new(1, START).saying("hello");
+    node.store(std::slice::from_ref(&conversation)).await;
+    node.source.level.store(3, Relaxed);
+    node.expect("hello", &[1]).await;
+
+    // Its owner did not yet know the level, and announced nothing.
+    node.store(&[conversation.saying("unannounced")]).await;
+    node.skip(HOUR / 10);
+    node.expect("unannounced", &[1]).await;
+    node.stop().await;
+}

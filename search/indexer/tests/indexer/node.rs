@@ -1,0 +1,236 @@
+//! A node for the indexer: a real store for the feed and the lists, journals in memory, and a clock that the
+//! test can move.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs::File;
+use std::future::ready;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, AtomicU64, Ordering::Relaxed};
+use std::time::Duration;
+
+use holdfast_core::agent::event::AgentEvent;
+use holdfast_core::center::Center;
+use holdfast_core::runtime::{Real, Runtime};
+use holdfast_core::session::event::Event;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::{Journal, JournalSource, SourceError, Sourced};
+use holdfast_core::shard::record_month;
+use holdfast_core::store::changes::{Change, ChangeState, Subject};
+use holdfast_core::store::journal::record;
+use holdfast_core::store::rows::{Batch, Mutation, Rows, embedded};
+use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_indexer::{Found, Indexer, Kind, Options, Search, Status, parse_query};
+use holdfast_search::Request;
+use parking_lot::Mutex;
+use tempfile::TempDir;
+
+use crate::conversation::{Conversation, UNIT};
+
+pub const HOUR: u64 = 3_600_000;
+pub const DAY: u64 = 24 * HOUR;
+/// 2026-03-10, 12:00 UTC.
+pub const START: Time = Time(1_773_144_000_000);
+/// How much shorter all pauses are.
+const SPEED: u32 = 50;
+
+pub struct Clock {
+    real: Arc<dyn Runtime>,
+    skipped: AtomicU64,
+}
+
+impl Runtime for Clock {
+    fn now(&self) -> Time {
+        START.plus(self.real.monotonic() / 1_000_000 + self.skipped.load(Relaxed))
+    }
+
+    fn monotonic(&self) -> u64 {
+        self.real.monotonic() * u64::from(SPEED)
+    }
+
+    fn spawn(&self, task: Wait<()>) {
+        self.real.spawn(task);
+    }
+
+    fn sleep(&self, wait: Duration) -> Wait<()> {
+        self.real.sleep(wait / SPEED)
+    }
+
+    fn beside(&self, work: Box<dyn FnOnce() + Send>) {
+        self.real.beside(work);
+    }
+
+    fn give_up(&self, why: &str) {
+        panic!("{why}");
+    }
+
+    fn random(&self) -> u128 {
+        self.real.random()
+    }
+}
+
+pub struct Source {
+    store: Arc<embedded::Embedded>,
+    clock: Arc<Clock>,
+    pub level: AtomicU32,
+    pub journals: Mutex<BTreeMap<SessionId, Result<Vec<Event>, SourceError>>>,
+    /// How often each conversation was read.
+    reads: Mutex<BTreeMap<SessionId, usize>>,
+}
+
+impl JournalSource for Source {
+    fn rows(&self) -> Arc<dyn Rows> {
+        self.store.clone()
+    }
+
+    fn runtime(&self) -> Arc<dyn Runtime> {
+        self.clock.clone()
+    }
+
+    fn center(&self) -> Arc<Center> {
+        let mut center = Center::default();
+        (center.version, center.level) = (1, self.level.load(Relaxed));
+        Arc::new(center)
+    }
+
+    fn center_version(&self, _: u64) -> Sourced<Arc<Center>> {
+        unreachable!("the indexer uses only the active configuration")
+    }
+
+    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+        unreachable!("the indexer ignores agents")
+    }
+
+    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+        let events = self.journals.lock().get(&id).cloned().transpose();
+        *self.reads.lock().entry(id).or_default() += 1;
+        Box::pin(ready(events.map(|events| events.map(|events| Journal { events, is_archived: false }))))
+    }
+
+    fn agent_day(&self, _: AgentId, _: u32) -> Sourced<Journal<AgentEvent>> {
+        unreachable!("the indexer ignores agents")
+    }
+}
+
+pub struct Node {
+    pub source: Arc<Source>,
+    pub options: Options,
+    indexer: Option<Indexer>,
+    _directory: TempDir,
+}
+
+impl Node {
+    /// A node whose indexer has not started.
+    pub fn new() -> Self {
+        let directory = tempfile::tempdir().unwrap();
+        let source = Source {
+            store: embedded::open(embedded::Options::new(directory.path())).unwrap(),
+            clock: Arc::new(Clock { real: Real::start(), skipped: AtomicU64::new(0) }),
+            level: AtomicU32::new(3),
+            journals: Mutex::default(),
+            reads: Mutex::default(),
+        };
+        let options = Options {
+            directory: directory.path().join("search"),
+            max_age: None,
+            reserve: 0,
+            secret: [1; 32],
+        };
+        Self { source: Arc::new(source), options, indexer: None, _directory: directory }
+    }
+
+    pub fn start(&mut self) {
+        self.indexer = Some(Indexer::start(self.options.clone(), self.source.clone()));
+    }
+
+    pub async fn start_and_complete(&mut self) {
+        self.start();
+        self.until("a complete index", async || self.indexer().status() == Status::Complete).await;
+    }
+
+    pub async fn stop(&mut self) {
+        self.indexer.take().unwrap().stop().await;
+        // The wait in `stop` is shortened like every other.
+        let lock = File::open(self.options.directory.join("search.lock")).unwrap();
+        self.until("a closed index", async || lock.try_lock().is_ok()).await;
+    }
+
+    pub fn indexer(&self) -> &Indexer {
+        self.indexer.as_ref().unwrap()
+    }
+
+    pub fn now(&self) -> Time {
+        self.source.clock.now()
+    }
+
+    pub fn skip(&self, millis: u64) {
+        self.source.clock.skipped.fetch_add(millis, Relaxed);
+    }
+
+    pub fn reads(&self, conversation: &Conversation) -> usize {
+        self.source.reads.lock().get(&conversation.id).copied().unwrap_or(0)
+    }
+
+    pub async fn write(&self, mutations: impl IntoIterator<Item = Mutation>) {
+        self.source.store.write(Batch { mutations: mutations.into_iter().collect() }).await.unwrap();
+    }
+
+    /// Stores conversations and lists them, without a change row.
+    pub async fn store(&self, conversations: &[Conversation]) {
+        self.source.journals.lock().extend(conversations.iter().map(|it| (it.id, Ok(it.events.clone()))));
+        let row = |it: &Conversation| {
+            record::index("all", &record_month(it.started), it.started, &JournalId::Session(it.id), 1)
+        };
+        self.write(conversations.iter().map(row)).await;
+    }
+
+    pub fn change(&self, conversation: &Conversation, state: ChangeState) -> Change {
+        let subject = Subject::Journal(JournalId::Session(conversation.id));
+        Change { seq: conversation.seq(), ..self.change_of(subject, state) }
+    }
+
+    pub fn change_of(&self, subject: Subject, state: ChangeState) -> Change {
+        Change { at: self.now(), subject, seq: Seq(0), state, unit: UNIT.to_owned() }
+    }
+
+    /// Stores a conversation and announces it.
+    pub async fn publish(&self, conversation: &Conversation, state: ChangeState) {
+        self.store(std::slice::from_ref(conversation)).await;
+        self.write([self.change(conversation, state).put()]).await;
+    }
+
+    pub async fn search(&self, kind: Kind, typed: &str) -> Option<Found> {
+        let query = Some(parse_query(typed, &Center::default()).unwrap());
+        let request = Request { query, limit: 100, ..Request::default() };
+        self.indexer().search(Search { kind, units: vec![UNIT.to_owned()], request }).await.ok()
+    }
+
+    /// Waits until a query finds exactly these conversations.
+    pub async fn expect(&self, typed: &str, numbers: &[u128]) {
+        let is_found =
+            |found: Found| found.page.hits.iter().map(|hit| u128::from_be_bytes(hit.id)).eq(numbers.to_vec());
+        self.until(typed, async || self.search(Kind::Conversation, typed).await.is_some_and(is_found)).await;
+    }
+
+    pub async fn until(&self, what: &str, condition: impl AsyncFn() -> bool) {
+        for _ in 0..3_000 {
+            if condition().await {
+                return;
+            }
+            self.source.clock.real.sleep(Duration::from_millis(20)).await;
+        }
+        panic!("timed out waiting for: {what}");
+    }
+
+    /// The names of the index's files, and its last commit.
+    pub fn files(&self) -> (BTreeSet<String>, String) {
+        let entries = std::fs::read_dir(&self.options.directory).unwrap();
+        let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+        (names, std::fs::read_to_string(self.options.directory.join("meta.json")).unwrap())
+    }
+}
+
+impl Drop for Node {
+    fn drop(&mut self) {
+        self.source.store.close();
+    }
+}

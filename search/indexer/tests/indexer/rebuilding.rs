@@ -1,0 +1,129 @@
+use std::fs;
+use std::time::Duration;
+
+use holdfast_core::shard::api::background::SourceError;
+use holdfast_core::store::changes::ChangeState;
+use holdfast_core::types::Time;
+use holdfast_indexer::{Kind, Status};
+
+use crate::conversation::Conversation;
+use crate::node::{DAY, Node, START};
+
+/// Conversations 1, 2 and 3, which are 2, 20 and 50 days old.
+async fn history(node: &Node) -> [Conversation; 3] {
+    let aged =
+        |(number, days): (u128, u64)| Conversation::new(number, Time(START.0 - days * DAY)).saying("hello");
+    let conversations = [(1, 2), (2, 20), (3, 50)].map(aged);
+    node.store(&conversations).await;
+    conversations
+}
+
+#[tokio::test]
+async fn only_an_unusable_index_is_rebuilt_at_the_start() {
+    let changes: [(usize, fn(&mut Node)); 5] = [
+        (0, |_| {}),
+        (1, |node| fs::remove_dir_all(&node.options.directory).unwrap()),
+        (1, |node| {
+            let name = node.files().0.into_iter().find(|name| name.ends_with(".idx")).unwrap();
+            fs::write(node.options.directory.join(name), "damaged").unwrap();
+        }),
+        (1, |node| node.options.secret = [2; 32]),
+        (1, |node| node.skip(36 * DAY)),
+    ];
+    let mut node = Node::new();
+    let [first, _, last] = history(&node).await;
+    node.start_and_complete().await;
+    for (index, (reads, change)) in changes.into_iter().enumerate() {
+        node.stop().await;
+        let before = node.reads(&last);
+        change(&mut node);
+        if index == 4 {
+            // The row that announced this erasure has expired.
+            node.source.journals.lock().remove(&first.id);
+        }
+        node.start_and_complete().await;
+        let found = node.search(Kind::Conversation, "hello").await.unwrap();
+        assert_eq!(
+            (found.page.total, found.complete_from),
+            (if index == 4 { 2 } else { 3 }, None),
+            "change {index}"
+        );
+        assert_eq!(node.reads(&last) - before, reads, "change {index}");
+    }
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn an_index_that_is_deleted_while_open_is_rebuilt() {
+    let mut node = Node::new();
+    let [first, ..] = history(&node).await;
+    node.start_and_complete().await;
+    fs::rename(&node.options.directory, node.options.directory.with_extension("deleted")).unwrap();
+    node.until("the rebuild", async || {
+        node.reads(&first) == 2 && node.indexer().status() == Status::Complete
+    })
+    .await;
+    node.expect("hello", &[1, 2, 3]).await;
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn an_unusable_directory_is_tried_again() {
+    let mut node = Node::new();
+    history(&node).await;
+    let holder = holdfast_search::Writer::open(&node.options.directory, "another process").unwrap();
+    node.start();
+    let mut other = Node::new();
+    other.start_and_complete().await;
+    other.stop().await;
+    assert_eq!(node.indexer().status(), Status::Unavailable);
+    drop(holder);
+    node.expect("hello", &[1, 2, 3]).await;
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn a_rebuild_starts_with_the_newest_follows_the_feed_and_resumes() {
+    let mut node = Node::new();
+    let started = |number: u128| Time(START.0 - 2 * DAY - number as u64 * 1_000);
+    let conversations: Vec<_> =
+        (1..=520).map(|it| Conversation::new(it, started(it)).saying("hello")).collect();
+    node.store(&conversations[..260]).await;
+    node.store(&conversations[260..]).await;
+    let (newest, oldest) = (&conversations[0], &conversations[519]);
+    node.source.journals.lock().insert(oldest.id, Err(SourceError::Unavailable("no owner".into())));
+    node.start();
+    let total =
+        async |node: &Node| node.search(Kind::Conversation, "hello").await.map(|found| found.page.total);
+    node.until("all but the oldest", async || total(&node).await == Some(519)).await;
+    node.publish(&Conversation::new(999, START).saying("news"), ChangeState::Open).await;
+    node.expect("news", &[999]).await;
+    let complete_from = node.search(Kind::Conversation, "hello").await.unwrap().complete_from.unwrap();
+    assert!(oldest.started.0 < complete_from && complete_from < newest.started.0);
+    assert_eq!(node.indexer().status(), Status::Rebuilding);
+
+    node.stop().await;
+    node.store(std::slice::from_ref(oldest)).await;
+    node.start_and_complete().await;
+    assert_eq!((total(&node).await, node.reads(newest)), (Some(520), 1));
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn max_age_removes_old_conversations_and_can_be_raised() {
+    let mut node = Node::new();
+    let [_, _, oldest] = history(&node).await;
+    node.options.max_age = Some(Duration::from_millis(21 * DAY));
+    node.start_and_complete().await;
+    node.publish(&oldest, ChangeState::Archived).await;
+    node.publish(&Conversation::new(4, START).saying("hello"), ChangeState::Archived).await;
+    node.expect("hello", &[4, 1, 2]).await;
+    node.skip(2 * DAY);
+    node.expect("hello", &[4, 1]).await;
+
+    node.stop().await;
+    node.options.max_age = None;
+    node.start();
+    node.expect("hello", &[4, 1, 2, 3]).await;
+    node.stop().await;
+}
