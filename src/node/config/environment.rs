@@ -10,7 +10,7 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 42] = [
+pub const OTHERS: [&str; 43] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -53,6 +53,7 @@ pub const OTHERS: [&str; 42] = [
     "SMS_SEGMENTS",
     "STORM",
     "TEST_SEED",
+    "XQUAD",
 ];
 
 const PREFIX: &str = "HOLDFAST_";
