@@ -1,0 +1,175 @@
+//! Customers, and the rows that the contact directory would write for them. Each known customer has a unique
+//! email address, so no matching is needed.
+
+use std::collections::BTreeMap;
+
+use holdfast_core::contact::{Contact, Conversation, EntryId, Identification, Item, Link, Profile, matching};
+use holdfast_core::store::contacts::{Hasher, rows};
+use holdfast_core::store::rows::Mutation;
+use holdfast_core::types::{Previous, Time};
+
+use crate::configuration::UNIT;
+use crate::random::Random;
+use crate::text::{Language, Values};
+
+/// Customers who may return. A further one replaces one of them.
+const REMEMBERED: usize = 4_000;
+/// The probability that a customer has written before.
+const RETURNING: f64 = 0.28;
+/// German numbers that are reserved for fiction; each has a thousand extensions.
+const PHONE_PREFIXES: [&str; 5] = ["+493023125", "+496990009", "+494066969", "+492214710", "+498999998"];
+const DOMAINS: [&str; 3] = ["example.com", "example.org", "example.net"];
+
+pub(crate) struct Customer {
+    /// Counts customers from 1.
+    pub(crate) number: u64,
+    /// The index of their language.
+    pub(crate) language: usize,
+    pub(crate) first: &'static str,
+    /// Their name and, unless they are anonymous, their email address and perhaps a phone number.
+    pub(crate) attributes: BTreeMap<String, String>,
+    pub(crate) is_vip: bool,
+    pub(crate) previous: Option<Previous>,
+    contact: Option<Contact>,
+}
+
+pub(crate) struct Customers {
+    hasher: Hasher,
+    /// Known customers who have no open conversation.
+    remembered: Vec<Customer>,
+    count: u64,
+    links: u128,
+}
+
+impl Customers {
+    pub(crate) const fn new(hasher: Hasher) -> Self {
+        Self { hasher, remembered: Vec::new(), count: 0, links: 0 }
+    }
+
+    /// A returning customer or a new one. [`Self::remember`] takes them back after the conversation.
+    pub(crate) fn arrive(&mut self, languages: &[Language], random: &mut Random) -> Customer {
+        // At first there are too few for the usual share to return.
+        if random.chance(RETURNING.min(self.remembered.len() as f64 / 400.0)) {
+            return self.remembered.swap_remove(random.index(self.remembered.len()));
+        }
+        self.count += 1;
+        let spoken = random.weighted(languages, |language| language.weight);
+        let (first, last) = (spoken.phrase("first", random), spoken.phrase("last", random));
+        let mut attributes = BTreeMap::new();
+        if random.chance(0.75) {
+            let words =
+                [first, last].map(|name| name.to_lowercase().replace(|c: char| !c.is_ascii_lowercase(), ""));
+            let local = if words[0].is_empty() { "customer".to_owned() } else { words.join(".") };
+            attributes.insert("name".to_owned(), format!("{first} {last}"));
+            attributes.insert("email".to_owned(), format!("{local}{}@{}", self.count, random.pick(&DOMAINS)));
+            let prefix = PHONE_PREFIXES.get((self.count / 1_000) as usize).filter(|_| random.chance(0.35));
+            let phone =
+                prefix.map(|prefix| ("phone".to_owned(), format!("{prefix}{:03}", self.count % 1_000)));
+            attributes.extend(phone);
+        }
+        Customer {
+            number: self.count,
+            language: languages.iter().take_while(|language| language.code != spoken.code).count(),
+            first,
+            is_vip: !attributes.is_empty() && random.chance(0.05),
+            attributes,
+            previous: None,
+            contact: None,
+        }
+    }
+
+    pub(crate) fn remember(&mut self, customer: Customer, random: &mut Random) {
+        if customer.contact.is_none() {
+            return;
+        }
+        if self.remembered.len() == REMEMBERED {
+            self.remembered.swap_remove(random.index(REMEMBERED));
+        }
+        self.remembered.push(customer);
+    }
+
+    /// Links a conversation to the customer's contact; `None` if it has no identifier.
+    pub(crate) fn identify(
+        &mut self,
+        customer: &mut Customer,
+        conversation: &Conversation,
+        out: &mut Vec<Mutation>,
+    ) -> Option<Identification> {
+        let strongest = conversation.identifiers.first()?;
+        let is_vip = customer.is_vip;
+        let contact = customer.contact.get_or_insert_with(|| {
+            let id = self.hasher.contact(strongest, 0);
+            let mut contact = matching::create(id, strongest);
+            matching::absorb(&mut contact, id, &conversation.identifiers, false);
+            contact.update(id, |profile| {
+                profile.add_name(conversation.name.as_deref());
+                profile.tags.extend(is_vip.then(|| "vip".to_owned()));
+            });
+            contact
+        });
+        contact.update(contact.id(), |profile| self.add_history(profile, conversation.started, out));
+        self.links += 1;
+        let link = Link {
+            contact: contact.id(),
+            verified: false,
+            decided: self.links,
+            stamp: 1,
+            requests: Vec::new(),
+        };
+        out.extend([
+            rows::put_conversation(conversation, &link),
+            rows::put_link(conversation.session, &link),
+        ]);
+        Some(Identification {
+            contact: link.contact,
+            verified: false,
+            previous: customer.previous.clone(),
+            tags: contact.tags(),
+            stamp: link.stamp,
+            blocked: false,
+        })
+    }
+
+    /// Adds a call, an email or an order to a known customer's history.
+    pub(crate) fn add_item(
+        &self,
+        customer: &mut Customer,
+        (english, values): (&Language, &Values),
+        at: Time,
+        random: &mut Random,
+        out: &mut Vec<Mutation>,
+    ) {
+        let kind = *random.pick(&["call", "email", "order"]);
+        let (Some(contact), [title, text]) = (&mut customer.contact, english.turns(&format!("item.{kind}")))
+        else {
+            return;
+        };
+        contact.update(contact.id(), |profile| self.add_history(profile, at, out));
+        let item = Item {
+            id: EntryId(random.bits()),
+            contact: contact.id(),
+            unit: UNIT.to_owned(),
+            kind: kind.to_owned(),
+            at,
+            title: values.fill(random.pick::<&str>(&title.wordings)),
+            text: Some(values.fill(random.pick::<&str>(&text.wordings))),
+            url: None,
+            content: 0,
+        };
+        out.extend(rows::put_item(&item, 1));
+    }
+
+    /// Stores the profile if it is new or gains a year. Its stamps are below those of every real epoch.
+    fn add_history(&self, profile: &mut Profile, at: Time, out: &mut Vec<Mutation>) {
+        let years = profile.years.len();
+        profile.add_history(UNIT, at);
+        if profile.years.len() == years {
+            return;
+        }
+        profile.stamp += 1;
+        if years == 0 {
+            out.extend(self.hasher.terms(profile).into_iter().map(|term| rows::put_term(term, profile)));
+        }
+        out.extend([rows::put_listed(profile, at), rows::put_profile(profile)]);
+    }
+}

@@ -1,0 +1,262 @@
+//! What customers, agents and the bot do in a conversation.
+
+use std::collections::BTreeMap;
+
+use holdfast_core::session::event::{
+    Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, SessionInit, TagChange,
+    Target,
+};
+use holdfast_core::session::input::{Act, BotAct, Input};
+use holdfast_core::session::{Effect, OutboundId, Phase, Presence, Session};
+use holdfast_core::types::{Audience, JournalId, PartyId, ReservationId, SessionId};
+
+use super::sessions::Chat;
+use super::{ChatTask, Simulation, Task};
+use crate::SAMPLE_KEY;
+use crate::plan::{HOUR, SECOND};
+use crate::records::Record;
+use crate::script::{Action, Script, Story};
+use crate::text::Values;
+
+/// The customer always joins first.
+const CUSTOMER: PartyId = PartyId(1);
+/// The share of conversations on messaging channels, while the center is open and while it is closed.
+const ON_CHANNEL: (f64, f64) = (0.17, 0.3);
+/// Channels with their relative frequency. They are not configured, so nothing is ever sent to a provider.
+const CHANNELS: [(&str, u64); 3] = [("whatsapp", 6), ("telegram", 2), ("sms", 2)];
+/// The probability that a question about billing or a subscription is asked in the help center.
+const WRONG_SERVICE: f64 = 0.22;
+
+impl<'a> Simulation<'a> {
+    pub(super) fn arrive(&mut self) {
+        let (mut chat, service) = self.new_chat();
+        let nick =
+            chat.customer.attributes.get("name").map_or(chat.customer.first, String::as_str).to_owned();
+        let mut birth = Box::new(SessionInit {
+            service: service.to_owned(),
+            unit: chat.service.unit.clone(),
+            config: self.center.version,
+            contact: chat.customer.attributes.clone(),
+            identity: None,
+            creator: Actor::System,
+            data: BTreeMap::from([("customer.language".to_owned(), chat.story.language.code.to_owned())]),
+            reopened: None,
+            channel: None,
+        });
+        let label = BTreeMap::from([(SAMPLE_KEY.to_owned(), "yes".to_owned())]);
+        let question = chat.story.question(&mut self.random);
+        if let Some(event) = self.channel_event(&chat, &question) {
+            let (name, address) = (event.channel.clone(), event.address.clone());
+            birth.channel = Some(Box::new(ChannelOrigin { name, address, ..ChannelOrigin::default() }));
+            let event = ChannelEvent { birth: Some(birth), nick: Some(nick), ..event };
+            self.act(&mut chat, Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+            // Here the customer creates the conversation, and may not set `system` keys.
+            self.act(&mut chat, Actor::System, Act::Data { set: label, remove: Vec::new() });
+        } else {
+            birth.data.extend(label);
+            let has_bot = service == "help";
+            let text = (!has_bot).then_some(question);
+            self.act(&mut chat, Actor::System, Act::Create { birth, customer: Some(nick), text });
+            chat.presence.connected(CUSTOMER, self.now);
+            if has_bot {
+                let script = chat.story.with_bot(&mut self.random);
+                self.start_script(&mut chat, script);
+            }
+        }
+        self.settle(chat);
+    }
+
+    /// A conversation before its first event, and the name of its service.
+    fn new_chat(&mut self) -> (Box<Chat<'a>>, &'static str) {
+        let (is_open, languages) = (self.coming_slots()[0].is_open, self.languages);
+        // A message at night needs an hour of opening time before the history ends.
+        let is_answerable = self.coming_slots().iter().any(|slot| slot.is_open && slot.length == HOUR);
+        let random = &mut self.random;
+        let customer = self.customers.arrive(languages, random);
+        let language = &languages[customer.language];
+        let topic = *random.weighted(&language.topics, |topic| topic.weight);
+        let is_on_channel =
+            if is_open { random.chance(ON_CHANNEL.0) } else { is_answerable && random.chance(ON_CHANNEL.1) };
+        let name = match topic.service {
+            _ if is_on_channel => "messaging",
+            "billing" | "subscriptions" if random.chance(WRONG_SERVICE) => "help",
+            service => service,
+        };
+        let channel = is_on_channel.then(|| random.weighted(&CHANNELS, |channel| channel.1).0);
+        let values = Values::new(language, customer.first, random);
+        let mut entropy = [0; 10];
+        entropy.copy_from_slice(&random.bits().to_be_bytes()[..10]);
+        let id = SessionId(
+            uuid::Builder::from_unix_timestamp_millis(self.now.0, &entropy).into_uuid().into_bytes(),
+        );
+        let service = &self.center.services[name];
+        let chat = Chat {
+            number: self.finished + self.chats.len() as u64,
+            session: Session::new(id),
+            presence: Presence::opened(self.now),
+            service,
+            masks: self.center.masks_of(service),
+            record: Record::new(JournalId::Session(id)),
+            story: Story {
+                language,
+                english: &languages[0],
+                topic,
+                values,
+                is_on_channel,
+                is_vip: customer.is_vip,
+            },
+            channel: channel.map(|channel| (channel, format!("sample-{}", customer.number))),
+            customer,
+            script: Script::new(),
+            script_number: 0,
+            waiting_since: None,
+            place: None,
+            has_vanished: false,
+            wake: None,
+        };
+        (Box::new(chat), name)
+    }
+
+    /// The customer's message as a provider would report it; `None` in a web chat.
+    fn channel_event(&mut self, chat: &Chat<'a>, text: &str) -> Option<ChannelEvent> {
+        let (channel, address) = chat.channel.as_ref()?;
+        let kind =
+            ChannelEventKind::Message(ChannelMessage { text: text.to_owned(), ..ChannelMessage::default() });
+        let provider_id = self.message_id().0;
+        Some(ChannelEvent { address: address.clone(), provider_id, ..ChannelEvent::new(channel, kind) })
+    }
+
+    /// Customers on messaging channels never give up.
+    pub(super) fn start_waiting(&mut self, chat: &mut Chat<'a>) {
+        chat.waiting_since = Some(self.now);
+        let patience = match self.random.number(0..100) {
+            _ if chat.channel.is_some() => return,
+            0 => self.random.number(SECOND..5 * SECOND),
+            1..12 => self.random.delay(30.0, 0.6),
+            _ => self.random.delay(220.0, 0.7),
+        };
+        self.schedule_after(patience, Task::Chat(chat.number, ChatTask::GiveUp(self.now)));
+    }
+
+    pub(super) fn run_chat_task(&mut self, chat: &mut Chat<'a>, task: ChatTask) {
+        let offer = chat.session.offered().map(|(agent, reservation, _)| (agent.clone(), reservation));
+        let offer_of = |wanted: ReservationId| offer.filter(|(_, reservation)| *reservation == wanted);
+        match task {
+            ChatTask::Wake if chat.wake == Some(self.now) => {
+                chat.wake = None;
+                self.session_input(chat, &Input::Clock);
+            }
+            ChatTask::Continue(number) if number == chat.script_number => {
+                if let Some((_, action)) = chat.script.pop_front() {
+                    self.perform(chat, action);
+                    self.schedule_next_action(chat);
+                }
+            }
+            ChatTask::GiveUp(since) if chat.waiting_since == Some(since) => {
+                if self.random.chance(0.8) {
+                    self.perform(chat, Action::CustomerLeaves);
+                } else {
+                    chat.has_vanished = true;
+                    chat.presence.gone(CUSTOMER, self.now);
+                }
+            }
+            ChatTask::Accept(reservation) => {
+                if let Some((agent, _)) = offer_of(reservation) {
+                    self.act(chat, Actor::Staff(agent), Act::Accept { reservation });
+                    self.start_serving(chat);
+                }
+            }
+            ChatTask::Decline(reservation) => {
+                if let Some((agent, _)) = offer_of(reservation) {
+                    self.act(chat, Actor::Staff(agent), Act::Decline { reservation });
+                }
+            }
+            ChatTask::Wake | ChatTask::Continue(_) | ChatTask::GiveUp(_) => {}
+        }
+    }
+
+    fn start_serving(&mut self, chat: &mut Chat<'a>) {
+        let Some(agent) = chat.session.assigned().and_then(|(agent, _)| self.agent_index(agent)) else {
+            return;
+        };
+        let agent = &self.agents[agent];
+        if let Some(party) = chat.session.party_of(agent.id) {
+            chat.presence.connected(party, self.now);
+        }
+        chat.story.values.set_agent(&agent.settings.nick);
+        let waited = chat.waiting_since.take().map_or(0, |since| self.now.since(since));
+        let (story, random) = (&chat.story, &mut self.random);
+        let script = if chat.has_vanished {
+            story.without_customer(agent.habits, random)
+        } else if chat.channel.is_none() && chat.session.place() != Some(story.topic.queue) {
+            story.with_transfer(agent.habits, random)
+        } else {
+            story.with_agent(agent.habits, waited, random)
+        };
+        self.start_script(chat, script);
+    }
+
+    fn start_script(&mut self, chat: &mut Chat<'a>, script: Script) {
+        (chat.script, chat.script_number) = (script, chat.script_number + 1);
+        self.schedule_next_action(chat);
+    }
+
+    fn schedule_next_action(&mut self, chat: &Chat<'a>) {
+        if let Some((pause, _)) = chat.script.front() {
+            self.schedule_after(*pause, Task::Chat(chat.number, ChatTask::Continue(chat.script_number)));
+        }
+    }
+
+    /// A timer may have closed the chat or ended the assignment, so an action that no longer fits is skipped.
+    fn perform(&mut self, chat: &mut Chat<'a>, action: Action) {
+        let is_online = chat.session.phase() == Phase::Online;
+        let agent = chat.session.assigned().map(|(agent, _)| Actor::Staff(agent.clone()));
+        let (by, act) = match action {
+            Action::Rate(score) if chat.session.asks(self.center) => {
+                return self.write(chat, &score.to_string());
+            }
+            Action::Conclude { disposition, note } => {
+                (agent, Act::Conclude { disposition: Some(disposition.to_owned()), note })
+            }
+            Action::Rate(_) => return,
+            _ if !is_online => return,
+            Action::Customer(text) => return self.write(chat, &text),
+            Action::Agent(text) => (agent, Act::say(text, Audience::All)),
+            Action::Tag(add) => (agent, Act::Tags(TagChange { add, ..TagChange::default() })),
+            Action::Transfer(queue) => (agent, Act::Transfer { target: Target::Queue(queue.to_owned()) }),
+            Action::AgentCloses => (agent, Act::Close),
+            Action::CustomerLeaves => (Some(Actor::Party(CUSTOMER)), Act::Leave { then: AfterLeave::Close }),
+            Action::Bot(text, result) => {
+                let Some((party, seq)) = chat.session.effects().iter().find_map(|effect| match effect.what {
+                    Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+                    _ => None,
+                }) else {
+                    return;
+                };
+                let (acts, done) = (text.into_iter().map(BotAct::Say).collect(), result.map(str::to_owned));
+                (Some(Actor::System), Act::Turn { party, seq, acts, done })
+            }
+        };
+        if let Some(by) = by {
+            self.act(chat, by, act);
+        }
+    }
+
+    /// The customer sends a message.
+    fn write(&mut self, chat: &mut Chat<'a>, text: &str) {
+        match self.channel_event(chat, text) {
+            Some(event) => self.act(chat, Actor::System, Act::ReceiveChannelEvent(Box::new(event))),
+            None => self.act(chat, Actor::Party(CUSTOMER), Act::say(text, Audience::All)),
+        }
+    }
+
+    /// Ends a conversation that is still open at the end of the history.
+    pub(super) fn cut_short(&mut self, chat: &mut Chat<'a>) {
+        self.start_script(chat, Script::new());
+        if chat.session.assigned().is_some() {
+            self.perform(chat, Action::Conclude { disposition: "escalated", note: None });
+        } else if chat.session.phase() == Phase::Online {
+            self.act(chat, Actor::System, Act::Close);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! Offers waiting conversations to free agents, who accept, decline or miss them.
+
+use holdfast_core::agent::event::AgentInput;
+use holdfast_core::session::input::{FromAgent, Input};
+use holdfast_core::types::{ReservationId, Terms, Time};
+
+use super::sessions::Chat;
+use super::{ChatTask, Simulation, Task};
+
+const DECLINED: f64 = 0.02;
+const MISSED: f64 = 0.025;
+
+/// A conversation that needs an offer. Live chats go before messaging, and then the longest wait.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Place {
+    pub(super) is_on_channel: bool,
+    pub(super) since: Time,
+    pub(super) chat: u64,
+    pub(super) queue: &'static str,
+}
+
+impl<'a> Simulation<'a> {
+    pub(super) fn make_offers(&mut self) {
+        while let Some((place, agent)) = self.next_match() {
+            self.waiting.remove(&place);
+            self.with_chat(place.chat, |this, chat| this.offer(chat, place, agent));
+        }
+    }
+
+    fn next_match(&self) -> Option<(Place, usize)> {
+        self.waiting.first()?;
+        let agents = self.agents.iter().enumerate();
+        let mut free: Vec<_> =
+            agents.filter(|(_, agent)| agent.day.state().0 && agent.day.free() > 0).collect();
+        free.first()?;
+        free.sort_by_key(|(_, agent)| {
+            (agent.day.held().len(), agent.settings.queues.len(), agent.day.last_at())
+        });
+        self.waiting.iter().find_map(|place| {
+            let serves = |queues: &[String]| queues.iter().any(|queue| queue == place.queue);
+            free.iter().find(|(_, agent)| serves(&agent.settings.queues)).map(|(index, _)| (*place, *index))
+        })
+    }
+
+    /// The agent's journal reserves capacity, the session makes the offer, and the journal learns of it.
+    fn offer(&mut self, chat: &mut Chat<'a>, place: Place, agent: usize) {
+        let settings = &self.center.queues[place.queue];
+        let (reservation, deadline) =
+            (ReservationId(self.random.bits()), self.now.plus(settings.offer_timeout));
+        let (session, queue, terms) = (chat.session.id(), place.queue.to_owned(), Terms::default());
+        let reserve = AgentInput::Reserve {
+            reservation,
+            session,
+            queue: queue.clone(),
+            deadline,
+            terms: terms.clone(),
+        };
+        if self.agent_input(agent, &reserve).is_none() {
+            // The chat keeps its `place`, so it is not matched again in an endless loop.
+            return;
+        }
+        let id = self.agents[agent].id.clone();
+        let reserved = FromAgent::Reserved { reservation, agent: id, queue, deadline, terms };
+        if let Some(answer) = self.session_input(chat, &Input::Agent(reserved)) {
+            self.agent_input(agent, &AgentInput::Told { reservation, answer });
+        }
+        // Missed offers would make an agent not ready in a queue that limits them.
+        if self.random.chance(MISSED) && settings.missed_max == 0 {
+            return;
+        }
+        let reaction = self.random.delay(6.5 * self.agents[agent].habits.pace, 0.55);
+        let response = if self.random.chance(DECLINED) { ChatTask::Decline } else { ChatTask::Accept };
+        self.schedule_after(
+            reaction.min(settings.offer_timeout - 1),
+            Task::Chat(chat.number, response(reservation)),
+        );
+    }
+}

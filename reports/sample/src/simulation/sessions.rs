@@ -1,0 +1,196 @@
+//! Does for a conversation what a shard worker does: decides inputs, applies their events, performs the
+//! effects, and archives the record.
+
+use holdfast_core::agent::AgentReceipt;
+use holdfast_core::agent::event::AgentInput;
+use holdfast_core::center::Service;
+use holdfast_core::masking::Masks;
+use holdfast_core::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Identified};
+use holdfast_core::session::input::{Act, ActRequest, Input, ReservationReply};
+use holdfast_core::session::{DecisionContext, Effect, Presence, Session};
+use holdfast_core::store::codec::encode_event;
+use holdfast_core::types::routing::RoutingRequest;
+use holdfast_core::types::{MessageId, Previous, Time};
+
+use super::offers::Place;
+use super::{ChatTask, Simulation, Task};
+use crate::configuration::QUEUES;
+use crate::customers::Customer;
+use crate::plan::SECOND;
+use crate::records::Record;
+use crate::script::{Script, Story};
+
+/// Rounds of effects after one task. Each round answers one request of the session.
+const ROUNDS_MAX: usize = 32;
+/// The probability that a call, an email or an order follows a known customer's conversation.
+const ITEM: f64 = 0.08;
+
+pub(super) struct Chat<'a> {
+    pub(super) number: u64,
+    pub(super) session: Session,
+    pub(super) presence: Presence,
+    pub(super) service: &'a Service,
+    pub(super) masks: Masks,
+    pub(super) record: Record,
+    pub(super) customer: Customer,
+    pub(super) story: Story<'a>,
+    /// The messaging channel and the customer's address on it.
+    pub(super) channel: Option<(&'static str, String)>,
+    pub(super) script: Script,
+    /// Counts scripts, so that a step of a replaced one is ignored.
+    pub(super) script_number: u32,
+    /// The start of the current wait for an agent, which declined and missed offers do not interrupt.
+    pub(super) waiting_since: Option<Time>,
+    /// Its entry among the conversations that need an offer.
+    pub(super) place: Option<Place>,
+    /// Whether the customer has closed the page without leaving.
+    pub(super) has_vanished: bool,
+    /// The earliest scheduled wake-up.
+    pub(super) wake: Option<Time>,
+}
+
+impl<'a> Simulation<'a> {
+    /// Changes a conversation, unless it has ended, and performs the resulting effects.
+    pub(super) fn with_chat(&mut self, number: u64, change: impl FnOnce(&mut Self, &mut Chat<'a>)) {
+        let Some(mut chat) = self.chats.remove(&number) else { return };
+        let before = (chat.session.seq(), chat.has_vanished, chat.wake);
+        change(self, &mut chat);
+        if before == (chat.session.seq(), chat.has_vanished, chat.wake) {
+            self.chats.insert(number, chat);
+        } else {
+            self.settle(chat);
+        }
+    }
+
+    /// Performs the conversation's effects, and then archives it or schedules its next wake-up.
+    pub(super) fn settle(&mut self, mut chat: Box<Chat<'a>>) {
+        let mut effects = Vec::new();
+        for _ in 0..ROUNDS_MAX {
+            effects = chat.session.effects().into_iter().map(|effect| effect.what).collect();
+            if !self.answer_request(&mut chat, &effects) {
+                break;
+            }
+        }
+        let request = effects.iter().find_map(|effect| match effect {
+            Effect::Seek(request) => Some(&**request),
+            _ => None,
+        });
+        self.update_place(&mut chat, request);
+        if effects.contains(&Effect::Archive) {
+            return self.archive(*chat);
+        }
+        let due = chat.session.next_wake(&chat.presence, &self.rules(chat.service, &chat.masks));
+        let due = due.map(|due| if due > self.now { due } else { self.now.plus(SECOND) });
+        if let Some(due) = due.filter(|due| chat.wake.is_none_or(|wake| *due < wake)) {
+            chat.wake = Some(due);
+            self.schedule(due, Task::Chat(chat.number, ChatTask::Wake));
+        }
+        self.chats.insert(chat.number, chat);
+    }
+
+    /// Answers as the contact directory, the channel or an agent's journal. Returns whether one was asked.
+    fn answer_request(&mut self, chat: &mut Chat<'a>, effects: &[Effect]) -> bool {
+        if let Some(covers) = chat.session.pending_identification() {
+            let conversation = chat.session.identify_request(self.center).conversation;
+            let identified = match self.customers.identify(&mut chat.customer, &conversation, &mut self.out) {
+                Some(result) => Identified::new(result, covers),
+                None => Identified::unlinked(conversation.session, covers),
+            };
+            self.act(chat, Actor::System, Act::Identified(identified));
+            return true;
+        }
+        if let Some(next) = chat.session.next_send() {
+            let act =
+                Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent));
+            let request = ActRequest { by: Actor::System, id: MessageId(String::new()), after: None, act };
+            self.session_input(chat, &Input::Request(request));
+            return true;
+        }
+        let command = effects.iter().find_map(|effect| match *effect {
+            Effect::Reservation { ref agent, reservation, errand, missed } => {
+                Some((self.agent_index(agent)?, AgentInput::Errand { reservation, errand, missed }))
+            }
+            _ => None,
+        });
+        let Some((agent, command)) = command else { return false };
+        if let Some(AgentReceipt::Answer(answer)) = self.agent_input(agent, &command) {
+            self.session_input(chat, &Input::Agent(answer));
+        }
+        true
+    }
+
+    fn update_place(&mut self, chat: &mut Chat<'a>, request: Option<&RoutingRequest>) {
+        let place = request.and_then(|request| {
+            let queue = QUEUES.into_iter().find(|queue| *queue == request.queue)?;
+            Some(Place {
+                is_on_channel: chat.channel.is_some(),
+                since: request.since,
+                chat: chat.number,
+                queue,
+            })
+        });
+        if place == chat.place {
+            return;
+        }
+        if let Some(former) = std::mem::replace(&mut chat.place, place) {
+            self.waiting.remove(&former);
+        }
+        self.waiting.extend(place);
+        if place.is_some() && chat.waiting_since.is_none() {
+            self.start_waiting(chat);
+        }
+    }
+
+    fn archive(&mut self, chat: Chat<'a>) {
+        let Chat { session, mut record, mut customer, story, .. } = chat;
+        record.archive_session(&session, &self.hasher, &mut self.out);
+        self.finished += 1;
+        if let Some(agent) = session.head().last_agent {
+            customer.previous = Some(Previous { session: session.id(), agent, at: session.born_at() });
+        }
+        if self.random.chance(ITEM) {
+            let text = (story.english, &story.values);
+            self.customers.add_item(&mut customer, text, self.now, &mut self.random, &mut self.out);
+        }
+        self.customers.remember(customer, &mut self.random);
+    }
+
+    pub(super) fn act(&mut self, chat: &mut Chat<'a>, by: Actor, act: Act) {
+        let id = self.message_id();
+        self.session_input(chat, &Input::Request(ActRequest { by, id, after: None, act }));
+    }
+
+    /// Decides and applies an input, and returns the reply to an agent's journal.
+    pub(super) fn session_input(&mut self, chat: &mut Chat<'a>, input: &Input) -> Option<ReservationReply> {
+        let rules = self.rules(chat.service, &chat.masks);
+        let Ok(decision) = chat.session.decide(&mut chat.presence, input, &rules, self.now) else {
+            self.rejected += 1;
+            return None;
+        };
+        for draft in decision.drafts {
+            let event = draft.at(chat.session.seq().next(), self.now);
+            chat.session.apply(&event);
+            let mut body = Vec::with_capacity(192);
+            encode_event(&event, &mut body);
+            chat.record.push(event.seq, body);
+        }
+        decision.told
+    }
+
+    fn rules<'c>(&self, service: &'c Service, masks: &'c Masks) -> DecisionContext<'c>
+    where
+        'a: 'c,
+    {
+        DecisionContext {
+            service,
+            queue: &self.center.queues[&service.queue],
+            open: self.coming_slots()[0].is_open,
+            closed_at: Time(0),
+            staffed: true,
+            waiting: 0,
+            center: self.center,
+            queues: &(),
+            masks,
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! Writes a history to a store.
+//!
+//! The plan is stored first. It marks the store as holding sample data, and an interrupted run is repeated
+//! with the same plan, so it writes the same rows again instead of a second history.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use holdfast_core::runtime::Runtime;
+use holdfast_core::store::contacts::Hasher;
+use holdfast_core::store::reading;
+use holdfast_core::store::rows::{Batch, ReadError, Refused, Rows, Swap, Table, WriteError};
+
+use crate::configuration::configuration;
+use crate::simulation::Simulation;
+use crate::{Plan, SampleError, text};
+
+/// The partition of the plan's row in the configuration table.
+const PLAN: Bytes = Bytes::from_static(b"sample");
+/// A batch is written when it has this many rows.
+const BATCH_ROWS: usize = 1_000;
+/// Attempts to write one batch, which together last about a minute.
+const ATTEMPTS: u32 = 600;
+const RETRY_AFTER: Duration = Duration::from_millis(100);
+
+/// Numbers of conversations.
+#[derive(Clone, Copy, Debug)]
+pub struct Progress {
+    pub stored: u64,
+    pub total: u64,
+}
+
+/// A stored history.
+#[derive(Clone, Debug)]
+pub struct Filled {
+    /// The configuration that the caller must apply as the store's first version.
+    pub center: String,
+    pub conversations: u64,
+    /// Generated acts that a state machine rejected, as it would reject a late act of a real client.
+    pub rejected: u64,
+}
+
+/// Generates and stores a history. The store must have no configuration yet, and `secret` is the cluster's.
+/// `progress` is called after each batch.
+pub async fn fill(
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
+    secret: &[u8; 32],
+    plan: Plan,
+    mut progress: impl FnMut(Progress) + Send,
+) -> Result<Filled, SampleError> {
+    let plan = store_plan(rows, plan).await?;
+    let ((text, center), languages) = (configuration(plan)?, text::languages()?);
+    let mut simulation = Simulation::new(plan, &center, &languages, Hasher::new(secret))?;
+    let mut mutations = simulation.next_rows(BATCH_ROWS)?;
+    while !mutations.is_empty() {
+        let (batch, finished) = (Batch { mutations }, simulation.finished());
+        // The store writes this batch while the next one is generated.
+        let pending = rows.write(batch.clone());
+        mutations = simulation.next_rows(BATCH_ROWS)?;
+        let mut result = pending.await;
+        for _ in 1..ATTEMPTS {
+            if !matches!(result, Err(WriteError::Unknown(_) | WriteError::Refused(Refused::Busy))) {
+                break;
+            }
+            runtime.sleep(RETRY_AFTER).await;
+            result = rows.write(batch.clone()).await;
+        }
+        result?;
+        progress(Progress { stored: finished, total: plan.conversations });
+    }
+    Ok(Filled { center: text, conversations: simulation.finished(), rejected: simulation.rejected() })
+}
+
+/// Whether the store holds sample data.
+pub async fn is_present(rows: &dyn Rows) -> Result<bool, ReadError> {
+    Ok(!reading::partition(rows, Table::Config, PLAN, Bytes::new()).await?.is_empty())
+}
+
+/// Returns the plan of an earlier or concurrent run, if there is one.
+async fn store_plan(rows: &dyn Rows, plan: Plan) -> Result<Plan, SampleError> {
+    let key = (PLAN, Bytes::from_static(b"plan"));
+    match rows.compare_and_set(Table::Config, key, None, plan.to_bytes().into()).await? {
+        Swap::Won => Ok(plan),
+        Swap::Lost(stored) => stored.and_then(|stored| Plan::from_bytes(&stored)).ok_or_else(|| {
+            ReadError("the stored plan of the sample data cannot be decoded".to_owned()).into()
+        }),
+    }
+}
