@@ -16,6 +16,7 @@ use super::gms::Clients;
 use super::http::address::Proxies;
 use super::live::drain::StaggeredClose;
 use super::responses::Latest;
+use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
 use crate::files::Files;
 use crate::limits::{
@@ -78,6 +79,8 @@ pub struct ApiState {
     pub channels: OnceLock<Arc<Channels>>,
     /// The concurrency limits and the cache of reports.
     pub reporting: Reporting,
+    /// On a node, its search index and those of its peers.
+    pub indexes: Indexes,
     audit: Audit,
 }
 
@@ -113,6 +116,7 @@ impl ApiState {
             file_relay: OnceLock::new(),
             channels: OnceLock::new(),
             reporting: Reporting::default(),
+            indexes: Indexes::default(),
             audit,
         })
     }

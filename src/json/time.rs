@@ -1,5 +1,6 @@
 //! Times on the wire: RFC 3339, UTC, milliseconds. Written by hand because each event and each answer has one.
 
+use jiff::tz::TimeZone;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
@@ -49,25 +50,31 @@ impl Serialize for Moment {
 /// every time here is. A day alone is its beginning. `None` for anything else and for times before 1970.
 #[must_use]
 pub fn parse(text: &str) -> Option<Time> {
-    read(text, 0)
+    parse_in(text, &TimeZone::UTC, false)
 }
 
 /// The same, but that a day alone is its end.
 #[must_use]
 pub fn parse_end(text: &str) -> Option<Time> {
-    read(text, DAY)
+    parse_in(text, &TimeZone::UTC, true)
 }
 
-fn read(text: &str, of_day: u64) -> Option<Time> {
+/// Like [`parse`], but a time without an offset is in `zone`. With `is_end`, a date means the end of that day.
+#[must_use]
+pub fn parse_in(text: &str, zone: &TimeZone, is_end: bool) -> Option<Time> {
     let text = text.trim().to_ascii_uppercase().replace(" UTC", "Z").replace(" GMT", "Z");
-    let in_utc = || {
-        let local: jiff::civil::DateTime = text.parse().ok()?;
-        local.to_zoned(jiff::tz::TimeZone::UTC).ok().map(|zoned| zoned.timestamp())
-    };
-    let stamp = text.parse::<jiff::Timestamp>().ok().or_else(in_utc)?;
-    let is_day = !text.contains(':') && text.len() <= 10;
-    let more = if is_day { of_day } else { 0 };
-    u64::try_from(stamp.as_millisecond()).ok().map(|millis| Time(millis + more))
+    let time = |stamp: jiff::Timestamp| u64::try_from(stamp.as_millisecond()).ok().map(Time);
+    if let Ok(stamp) = text.parse() {
+        return time(stamp);
+    }
+    let in_zone = |local| time(zone.to_timestamp(local).ok()?);
+    let local: jiff::civil::DateTime = text.parse().ok()?;
+    let start = in_zone(local)?;
+    if is_end && !text.contains(':') && text.len() <= 10 {
+        // The last representable day has no successor.
+        return Some(local.tomorrow().ok().and_then(in_zone).unwrap_or(start.plus(DAY)));
+    }
+    Some(start)
 }
 
 fn digits(into: &mut [u8], mut number: u64) {

@@ -32,6 +32,7 @@ def tour(listeners):
     assert staff.request("GET /v1/contacts?q=cora", KEY).json()["contacts"]
     staff.request(f"GET /v1/records?contact_id={contact}", KEY)
     staff.request(f"GET /v1/sessions/{session}/events", KEY)
+    search(staff, session)
     note = staff.request(f"POST {path}/notes", KEY, json={"text": "Prefers email"}).json()["note_id"]
     staff.request(f"GET {path}/notes", KEY)
     staff.request(f"DELETE {path}/notes/{note}", KEY, 204)
@@ -39,6 +40,13 @@ def tour(listeners):
     version = {"If-Match": staff.request(f"GET {path}", KEY).headers["etag"]}
     staff.request(f"PATCH {path}", KEY, 200, version, json={"set": {"plan": "gold"}})
     staff.request(f"POST {path}/split", KEY, json={"member": other})
+
+
+def search(staff, session):
+    """Finds the item, and a conversation by its greeting."""
+    assert staff.request(f"GET /v1/records/{session}/matches?q=welcome", KEY).json()["seqs"]
+    until("the item", lambda: staff.request("GET /v1/contacts/items?q=billing", KEY, None).json().get("items"))
+    until("the record", lambda: staff.request("GET /v1/records?q=welcome", KEY).json()["records"])
 
 
 def use_generated_client(api):

@@ -10,6 +10,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderName, HeaderValue};
 use axum::middleware::Next;
 use axum::response::Response;
+use jiff::tz::TimeZone;
 use parking_lot::Mutex;
 
 use crate::json::errors::{Code, Problem};
@@ -185,17 +186,14 @@ impl Params {
         self.text(name).map(read).transpose()
     }
 
-    /// A parameter's time; a date means the start of that day.
+    /// A parameter's time, by default in UTC; a date means the start of that day.
     pub fn time(&self, name: &str) -> Result<Option<Time>, Problem> {
-        self.moment(name, time::parse)
+        self.time_in(name, &TimeZone::UTC, false)
     }
 
-    /// A parameter's time; a date means the end of that day.
-    pub fn until(&self, name: &str) -> Result<Option<Time>, Problem> {
-        self.moment(name, time::parse_end)
-    }
-
-    fn moment(&self, name: &str, read: fn(&str) -> Option<Time>) -> Result<Option<Time>, Problem> {
+    /// A parameter's time, by default in `zone`. With `is_end`, a date means the end of that day.
+    pub fn time_in(&self, name: &str, zone: &TimeZone, is_end: bool) -> Result<Option<Time>, Problem> {
+        let read = |text: &str| time::parse_in(text, zone, is_end);
         let Some(text) = self.text(name) else { return Ok(None) };
         let time = read(text).or_else(|| self.words(name).and_then(read));
         time.map(Some).ok_or_else(|| {
@@ -250,6 +248,10 @@ fn near_miss<'a>(known: &'a [String], name: &str) -> Option<&'a str> {
         return None;
     }
     let name = fold(name);
+    // `date` is one edit away from `data.KEY`, and was ignored before that filter existed.
+    if name.starts_with("date") {
+        return None;
+    }
     let is_near = |typed: &str, meant: &str| match distance(typed, meant) {
         0 | 1 => typed.len().min(meant.len()) >= 3,
         2 => typed.len() >= 6 && typed.get(..1) == meant.get(..1),

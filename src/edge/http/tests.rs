@@ -98,7 +98,10 @@ fn a_time_is_read_as_people_write_it() {
         assert_eq!(read(&format!("from={text}")).unwrap().time("from").unwrap(), Some(noon), "{text}");
     }
     let day = read("from=2027-02-05&to=2027-02-05").unwrap();
-    let (from, to) = (day.time("from").unwrap().unwrap(), day.until("to").unwrap().unwrap());
+    let (from, to) = (
+        day.time("from").unwrap().unwrap(),
+        day.time_in("to", &jiff::tz::TimeZone::UTC, true).unwrap().unwrap(),
+    );
     assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a day alone is the whole day");
 }
 

@@ -7,6 +7,7 @@ mod contacts;
 pub mod lookup;
 pub mod records;
 mod responses;
+pub mod search;
 mod sessions;
 pub mod sign_in;
 pub mod statistics;

@@ -324,6 +324,10 @@ errors! {
     ScannerUnavailable 503 "scanner_away" "The virus scanner is unavailable"
         "Nothing was shared. Retry later with the same id."
         "Files cannot be scanned at the moment, so they cannot be sent. Please try again later."
+    SearchUnavailable 503 "search_unavailable" "No search index is reachable"
+        "Retry later, or list records without `q`, `channel` and `data.KEY`. If it persists, check \
+         `search.index` and the nodes' logs."
+        "Search is unavailable at the moment. Please try again later."
     Closing 503 "closing" "This node is starting or stopping"
         "Reconnect to another node, or to this one shortly."
         "This server is starting or stopping. Please reconnect."

@@ -4,6 +4,7 @@ pub mod board;
 pub mod channel;
 mod consult;
 pub mod routing;
+pub mod search;
 pub mod session;
 
 use serde::{Serialize, Serializer};

@@ -6,6 +6,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::consult::ConsultStatus;
+use super::search::Snippet;
 use crate::center::Center;
 use crate::json::enums::{OnDueJson, RecordStateJson, SessionState, session_state};
 use crate::json::event::{EventJson, PartyJson};
@@ -221,6 +222,10 @@ pub struct RecordHead<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     channel: Option<&'a str>,
+    /// Up to three excerpts; present in the results of a text search.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, value_type = Option<Vec<Snippet>>)]
+    snippets: Option<&'a [Snippet]>,
 }
 
 impl<'a> RecordHead<'a> {
@@ -228,6 +233,12 @@ impl<'a> RecordHead<'a> {
     #[must_use]
     pub fn with_stamp(self, stamp: Option<u128>) -> Self {
         Self { contact_stamp: stamp.map(|stamp| stamp.to_string()), ..self }
+    }
+
+    /// Adds the excerpts that a search found.
+    #[must_use]
+    pub fn with_snippets(self, snippets: Option<&'a [Snippet]>) -> Self {
+        Self { snippets, ..self }
     }
 
     /// The record of a session.
@@ -255,6 +266,7 @@ impl<'a> RecordHead<'a> {
             parked: ParkedState::of(head),
             thread: head.thread.map(|thread| thread.to_string()),
             channel: head.channel.as_deref(),
+            snippets: None,
         }
     }
 }

@@ -17,7 +17,7 @@ use std::time::Duration;
 
 use super::assembly::{Build, Built, Peering, Within};
 use super::cli::demo;
-use super::config::{Create, Role, Settings, StoreKind};
+use super::config::{Create, Millis, Role, Settings, StoreKind};
 use super::lifecycle::Lifecycle;
 use super::logs;
 use super::ops::{self, Admit, ClusterAdmin, Person};
@@ -32,6 +32,7 @@ use crate::shard::api::{ApplyError, RequestError, StaffRouter, Wait};
 use crate::shard::membership::Isolated;
 use crate::store::rows::{Pending, Rows};
 use anyhow::Context as _;
+use holdfast_indexer::Indexer;
 use holdfast_statistics::maintenance::MaintenanceTask;
 
 /// Builds a node on the store of its settings.
@@ -97,6 +98,9 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     }
     router.maintain(Arc::new(MaintenanceTask::new(router.journals())));
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
+    if settings.search.index {
+        shared.indexes.set_local(start_indexer(settings, &*router));
+    }
     let channels = edge::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);
     channels.start_binds();
@@ -124,6 +128,17 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         drain: Box::new(move || drain(shared, stop, deadline)),
         close,
     })
+}
+
+/// An unusable directory does not stop the node: the indexer logs the error and retries.
+fn start_indexer(settings: &Settings, router: &dyn StaffRouter) -> Indexer {
+    let options = holdfast_indexer::Options {
+        directory: settings.search_directory(),
+        max_age: settings.search.max_age.map(Millis::duration),
+        reserve: settings.store.reserve.0,
+        secret: router.secret(),
+    };
+    Indexer::start(options, router.journals())
 }
 
 /// How many sessions strangers may create, and who says where they come from.
@@ -188,7 +203,7 @@ fn drain(edges: Arc<edge::ApiState>, stop: Stop, deadline: Duration) -> Pending<
         if let Some(channels) = edges.channels.get() {
             channels.unbind().await;
         }
-        stop(deadline).await;
+        futures_util::future::join(edges.indexes.stop(), stop(deadline)).await;
     })
 }
 

@@ -41,11 +41,7 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     if let Some(age) = settings.search.max_age.filter(|age| *age < MAX_AGE_MIN) {
         problems.push(("search.max_age", format!("{age} is out of range")));
     }
-    let Some(directory) = &settings.search.directory else { return };
-    if directory.as_os_str().is_empty() {
+    if settings.search.directory.as_ref().is_some_and(|directory| directory.as_os_str().is_empty()) {
         problems.push(("search.directory", "is empty".to_owned()));
-    } else if settings.store.directory.starts_with(directory) {
-        let message = "contains store.directory, but a rebuild empties it: choose a directory of its own";
-        problems.push(("search.directory", message.to_owned()));
     }
 }

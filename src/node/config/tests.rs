@@ -373,11 +373,7 @@ fn the_search_index_is_on_and_in_the_store_directory_by_default() {
     assert_eq!(custom.search_directory(), std::path::Path::new("/index"));
     assert_eq!(custom.search.max_age, Some(Millis(730 * 86_400_000)));
 
-    let found =
-        wrong("store.directory = \"/data/store\"\n[search]\ndirectory = \"/data\"\nmax_age = \"6m\"\n");
+    let found = wrong("[search]\ndirectory = \"\"\nmax_age = \"6m\"\n");
     assert!(found.iter().any(|line| line.contains("search.max_age: 6m is out of range")), "{found:?}");
-    assert!(
-        found.iter().any(|line| line.contains("search.directory: contains store.directory")),
-        "{found:?}"
-    );
+    assert!(found.iter().any(|line| line.contains("search.directory: is empty")), "{found:?}");
 }

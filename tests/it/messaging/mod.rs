@@ -12,5 +12,5 @@ mod sending;
 mod setup;
 mod sharing;
 mod smpp;
-mod support;
+pub mod support;
 mod webhooks;

@@ -7,6 +7,7 @@ mod bodies;
 pub mod errors;
 mod history;
 mod input;
+mod item_search;
 mod merge;
 mod notes;
 mod profile;
@@ -18,6 +19,7 @@ use crate::edge::resource::Routes;
 pub(super) fn routes() -> Routes {
     profile::routes()
         .merge(history::routes())
+        .merge(item_search::routes())
         .merge(notes::routes())
         .merge(merge::routes())
         .merge(sessions::routes())

@@ -3,6 +3,7 @@
 
 pub mod contact_links;
 pub mod related_sessions;
+mod search;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,11 +13,15 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt as _};
+use holdfast_search::Hit;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use self::contact_links::{link_head, link_page, listed_contact, records_of};
 use self::related_sessions::{RelatedAccess, related_record, requested_access};
+use self::search::Criteria;
+use super::search::params::period;
+use super::search::{Coverage, PAGE as SEARCH_PAGE};
 use crate::center::{Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::api::stream::Reader;
@@ -27,7 +32,9 @@ use crate::edge::http::params::{Given, choice};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::json::errors::{Code, Problem};
+use crate::json::responses::search::Snippet;
 use crate::json::responses::session::{RecordHead, Transcript};
+use crate::json::time::Moment;
 use crate::limits::PAGE_RECORDS;
 use crate::session::event::Actor;
 use crate::session::{Head, RecordState};
@@ -50,7 +57,7 @@ const STATES: [(&str, &[RecordState]); 6] = [
 const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
 
 pub(super) fn routes() -> Routes {
-    handlers![list, show, transcript]
+    handlers![list, show, transcript].merge(search::routes())
 }
 
 /// A page of records.
@@ -60,6 +67,14 @@ struct RecordList<'a> {
     /// The `cursor` of the next page; null on the last one.
     #[schema(required)]
     cursor: Option<&'a str>,
+    /// The number of matches on all pages. Present if the search index answered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    total: Option<u64>,
+    /// Present while the index is being rebuilt: conversations that started earlier may be missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    complete_from: Option<Moment>,
 }
 
 /// List records, newest first
@@ -68,6 +83,12 @@ struct RecordList<'a> {
 /// `service`, `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated),
 /// `contact_id` and `contact.KEY=VALUE`. An empty `agent`, `service` or `contact.KEY` is still a filter.
 /// `undelivered` names a channel or webhook to which a delivery has failed. `cursor` continues after a page.
+///
+/// `q` searches the text that the caller may read. All of its terms must match: `word`, `prefix*` and
+/// `"a phrase"`. Each record then has `snippets`, and a page has 20 records by default and at most 100. Further
+/// filters are `channel` (a name or `web`), `data.KEY=VALUE` (userdata), `tag` (up to eight, which must all
+/// match) and `missed_deadline` (`first`, `next`, `idle`, `none`). They need storage level 3, and `q`, `channel`
+/// and `data.KEY` a search index. `zone` is the IANA time zone of a `from` or `to` without an offset (default UTC).
 ///
 /// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
 /// in the `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte
@@ -81,40 +102,74 @@ struct RecordList<'a> {
         ("state" = Option<String>, Query), ("contact.KEY" = Option<String>, Query), ("through" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query), ("contact_id" = Option<String>, Query),
-        ("undelivered" = Option<String>, Query)),
+        ("undelivered" = Option<String>, Query), ("q" = Option<String>, Query), ("channel" = Option<String>, Query),
+        ("data.KEY" = Option<String>, Query), ("tag" = Option<Vec<String>>, Query),
+        ("missed_deadline" = Option<String>, Query), ("zone" = Option<String>, Query)),
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
-        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page")))))]
+        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))),
+        (status = 409, description = "level_too_low"), (status = 503, description = "search_unavailable")))]
 async fn list(
     shared: SharedState,
     router: StaffBackend,
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
+    let criteria = Criteria::parse(&shared.router.center(), &params)?;
+    let (is_search, units) = (criteria.needs_index(), caller.who.units.join(","));
+    let response = respond(&shared.0, router.0, &caller, &params, criteria).await;
+    if is_search {
+        shared.audit(caller.name(), "record_search", units, response.is_ok());
+    }
+    response
+}
+
+async fn respond(
+    shared: &Arc<ApiState>,
+    router: Arc<dyn StaffRouter>,
+    caller: &Staff,
+    params: &Params,
+    criteria: Criteria,
+) -> Result<Response, Problem> {
     let contact = params.below("contact.").find(|(_, given)| !given.typed.is_empty());
-    let related = requested_access(&shared, &*router.0, &caller, &params, contact).await?;
-    let contact = listed_contact(&*router.0, &params, related.as_ref()).await?;
-    let query = query(&shared.router.center(), &caller, &params, contact.is_some())?;
+    let related = requested_access(shared, &*router, caller, params, contact).await?;
+    let contact = listed_contact(&*router, params, related.as_ref()).await?;
+    let mut query = query(&shared.router.center(), caller, params)?;
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
     let is_paged = params.text("limit").or(params.text("cursor")).is_some();
-    let query = if as_csv && !is_paged { RecordQuery { limit: PAGE_RECORDS.0, ..query } } else { query };
-    let mut list = List { router: router.0, who: caller.who, query, contact, excluded: None };
-    let mut page = match related {
-        Some(access) => list.first_related(access, &params).await?,
-        None => list.first(&params).await?,
+    let (max, default) = if criteria.has_text() { SEARCH_PAGE } else { PAGE_RECORDS };
+    query.limit =
+        params.number("limit")?.unwrap_or(if as_csv && !is_paged { max } else { default }).clamp(1, max);
+    query.cursor = cursor(params, &criteria, contact.is_some());
+    let (shared, who) = (Arc::clone(shared), caller.who.clone());
+    let mut list = List { shared, router, who, query, criteria, contact, excluded: None };
+    let mut listed = match related {
+        Some(access) => list.first_related(access, params).await?,
+        None => list.first(params).await?,
     };
-    let stamps = link_page(&*list.router, &mut page).await?;
+    let stamps = link_page(&*list.router, &mut listed.page).await?;
     Ok(match (as_csv, is_paged) {
-        (false, _) => json_page(&page, &stamps),
-        (true, true) => csv_page(&page, bom, separator),
-        (true, false) => csv_whole(list, page, bom, separator),
+        (false, _) => json_page(&listed, &stamps),
+        (true, true) => csv_page(&listed.page, bom, separator),
+        (true, false) => csv_whole(list, listed.page, bom, separator),
     })
 }
 
-/// Filters are not checked against the configuration: records outlive the agents and services in them.
-fn query(center: &Center, caller: &Staff, params: &Params, by_contact: bool) -> Result<RecordQuery, Problem> {
-    let (max, default) = PAGE_RECORDS;
+/// The cursor, unless it cannot belong to this list. Clients send `null` or `0` for the first page.
+fn cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<String> {
+    let text = params.text("cursor")?;
+    let of_store = if by_contact { HistoryCursor::parse(text).is_some() } else { is_cursor(text) };
+    let of_index = Hit::from_cursor(text).is_some();
+    let is_valid = (of_store && !criteria.needs_index()) || (of_index && !criteria.is_empty());
+    if !is_valid {
+        params.ignore("cursor");
+    }
+    is_valid.then(|| text.to_owned())
+}
+
+/// The filters. They are not checked against the configuration: records outlive the agents and services in them.
+fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery, Problem> {
     let named = |Given { typed, .. }: &Given| {
         center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
     };
@@ -126,18 +181,12 @@ fn query(center: &Center, caller: &Staff, params: &Params, by_contact: bool) -> 
         }
         _ => return Err(Code::NotAllowed.into()),
     };
-    // Clients send `null` or `0` for the first page.
-    let is_valid =
-        |cursor: &&str| if by_contact { HistoryCursor::parse(cursor).is_some() } else { is_cursor(cursor) };
-    let cursor = params.text("cursor").filter(is_valid);
-    if cursor != params.text("cursor") {
-        params.ignore("cursor");
-    }
     let words = params.text("state").into_iter().flat_map(|words| words.split(','));
     let states: Vec<_> = words.map(|word| choice("state", word, &STATES)).collect::<Result<_, _>>()?;
+    let (from, to) = period(params)?;
     Ok(RecordQuery {
-        from: params.time("from")?,
-        to: params.until("to")?,
+        from,
+        to,
         agent,
         service: params.given("service").map(|given| fold(&given.form)),
         queue: params.words("queue").map(fold),
@@ -145,24 +194,47 @@ fn query(center: &Center, caller: &Staff, params: &Params, by_contact: bool) -> 
         states: states.concat(),
         contact: params.below("contact.").map(|(key, given)| (key.to_owned(), given.typed.clone())).collect(),
         undelivered: params.text("undelivered").map(fold),
-        limit: params.number("limit")?.unwrap_or(default).clamp(1, max),
-        cursor: cursor.map(str::to_owned),
+        ..RecordQuery::default()
     })
 }
 
 /// A list that is read page by page.
 struct List {
+    shared: Arc<ApiState>,
     router: Arc<dyn StaffRouter>,
     who: Principal,
     query: RecordQuery,
+    criteria: Criteria,
     /// The contact whose history is listed, instead of an index of records.
     contact: Option<ContactId>,
     /// The `through` session, which is not listed.
     excluded: Option<SessionId>,
 }
 
+/// A page of a list, with what a search adds to it.
+struct Listed {
+    page: RecordPage,
+    snippets: BTreeMap<SessionId, Vec<Snippet>>,
+    /// Set if the search index answered.
+    coverage: Option<Coverage>,
+}
+
+impl From<RecordPage> for Listed {
+    fn from(page: RecordPage) -> Self {
+        Self { page, snippets: BTreeMap::new(), coverage: None }
+    }
+}
+
 impl List {
-    async fn page(&self) -> Result<RecordPage, Problem> {
+    async fn page(&self) -> Result<Listed, Problem> {
+        if self.criteria.is_empty() {
+            Ok(self.stored_page().await?.into())
+        } else {
+            self.searched_page().await
+        }
+    }
+
+    async fn stored_page(&self) -> Result<RecordPage, Problem> {
         let mut page = match self.contact {
             Some(contact) => records_of(&*self.router, contact, &self.who, &self.query).await?,
             None => self.router.records(self.who.clone(), self.query.clone()).await?,
@@ -172,8 +244,8 @@ impl List {
     }
 
     /// The first page. A `+` in a filter is literal; if no record matches, it is tried as a form-encoded space.
-    async fn first(&mut self, params: &Params) -> Result<RecordPage, Problem> {
-        let page = self.page().await?;
+    async fn first(&mut self, params: &Params) -> Result<Listed, Problem> {
+        let listed = self.page().await?;
         let as_form = RecordQuery {
             contact: params
                 .below("contact.")
@@ -182,20 +254,20 @@ impl List {
             disposition: params.words("disposition").map(str::to_owned),
             ..self.query.clone()
         };
-        if !page.heads.is_empty() || as_form == self.query {
-            return Ok(page);
+        if !listed.page.heads.is_empty() || as_form == self.query {
+            return Ok(listed);
         }
         let typed = std::mem::replace(&mut self.query, as_form);
         let other = self.page().await?;
-        if other.heads.is_empty() && page.cursor.is_some() {
+        if other.page.heads.is_empty() && listed.page.cursor.is_some() {
             self.query = typed;
-            return Ok(page);
+            return Ok(listed);
         }
         Ok(other)
     }
 
     /// The first page of a customer's other conversations, with any agent.
-    async fn first_related(&mut self, access: RelatedAccess, params: &Params) -> Result<RecordPage, Problem> {
+    async fn first_related(&mut self, access: RelatedAccess, params: &Params) -> Result<Listed, Problem> {
         if params.text("agent").is_none() {
             self.query.agent = None;
         }
@@ -211,17 +283,24 @@ impl List {
     /// A later page with its contacts, for a response that has already started.
     async fn streamed_page(&self) -> Result<RecordPage, StreamError> {
         let failed = |problem: Problem| StreamError::from(problem.detail.into_owned());
-        let mut page = self.page().await.map_err(failed)?;
+        let mut page = self.page().await.map_err(failed)?.page;
         link_page(&*self.router, &mut page).await.map_err(failed)?;
         Ok(page)
     }
 }
 
-fn json_page(page: &RecordPage, stamps: &BTreeMap<SessionId, u128>) -> Response {
-    let records =
-        page.heads.iter().map(|(id, head)| RecordHead::new(*id, head).with_stamp(stamps.get(id).copied()));
-    let records = records.collect();
-    Json(RecordList { records, cursor: page.cursor.as_deref() }).into_response()
+fn json_page(Listed { page, snippets, coverage }: &Listed, stamps: &BTreeMap<SessionId, u128>) -> Response {
+    let records = page.heads.iter().map(|(id, head)| {
+        let snippets = snippets.get(id).map(Vec::as_slice);
+        RecordHead::new(*id, head).with_stamp(stamps.get(id).copied()).with_snippets(snippets)
+    });
+    let list = RecordList {
+        records: records.collect(),
+        cursor: page.cursor.as_deref(),
+        total: coverage.map(|coverage| coverage.total),
+        complete_from: coverage.and_then(|coverage| coverage.complete_from),
+    };
+    Json(list).into_response()
 }
 
 const CSV_HEADERS: [(header::HeaderName, &str); 2] = [

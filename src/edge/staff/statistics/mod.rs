@@ -2,7 +2,7 @@
 
 mod catalog;
 mod conversations;
-mod limiter;
+pub(super) mod limiter;
 mod params;
 mod report;
 pub mod today;

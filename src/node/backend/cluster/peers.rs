@@ -6,8 +6,11 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{BoxStream, StreamExt as _};
-use holdfast_cluster::link::{Handler, Links, NotSent, PeerId, Push, Refused, Subscription, TunnelHandler};
+use holdfast_cluster::link::{
+    Handler, LinkState, Links, NotSent, PeerId, Push, Refused, Subscription, TunnelHandler,
+};
 
+use crate::edge::staff::search::SearchPeers;
 use crate::edge::{self, ApiState, Relay, answer_relayed};
 use crate::limits;
 use crate::node::backend::pods::Edges;
@@ -27,6 +30,8 @@ const RELAY: u16 = 3;
 
 /// A call: an edge says that it is there.
 const HERE: u16 = 4;
+/// A call: a search of this node's index, or a request for its state.
+const SEARCH: u16 = 370;
 
 /// The refusal of what is not understood, or not served yet.
 const NOT_SERVED: u16 = 1;
@@ -71,6 +76,21 @@ impl Peers for LinkedPeers {
     }
 }
 
+impl SearchPeers for LinkedPeers {
+    fn connected(&self) -> Vec<String> {
+        let states = self.links.states().into_iter();
+        states
+            .filter(|(_, state)| *state == LinkState::Connected)
+            .map(|(peer, _)| peer.name.to_string())
+            .collect()
+    }
+
+    fn call(&self, node: &str, request: Bytes, within: Duration) -> Wait<Option<Bytes>> {
+        let (links, node) = (self.links.clone(), node.to_owned());
+        Box::pin(async move { links.call(&node, SEARCH, request, within).await.ok() })
+    }
+}
+
 /// The links as the way on which nodes answer each other's clients of CometD, and what edges ask of files.
 pub(in crate::node::backend) struct LinkedRelay {
     pub(super) me: String,
@@ -83,6 +103,7 @@ impl LinkedRelay {
     pub(in crate::node::backend) fn connect(self, api: &Arc<ApiState>) {
         // A node builds its API once.
         let _ = self.served.api.set(Arc::downgrade(api));
+        api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone())));
         api.comet.relay_by(Box::new(self));
     }
 }
@@ -174,6 +195,11 @@ impl Handler for Served {
             if let (HERE, Some(ForEdges { edges, .. })) = (number, for_edges) {
                 edges.iter().for_each(|edges| edges.heard(&from.name));
                 return Ok(Bytes::new());
+            }
+            if number == SEARCH {
+                // Edges are served without an API, so they cannot search.
+                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
+                return api.indexes.answer_peer(&*api.runtime, &body).await.ok_or_else(refused);
             }
             let method = method(number).ok_or_else(refused)?;
             serve.call(&from.name, method, body).await.map_err(|Lost| refused())

@@ -59,6 +59,7 @@ impl<T> Drop for Process<T> {
 struct Node {
     address: String,
     public: Router,
+    staff: Router,
     admin: Arc<dyn ClusterAdmin>,
     _folder: TempDir,
 }
@@ -67,6 +68,7 @@ fn settings(name: &str, join: &[String]) -> Settings {
     let mut settings = Settings::default();
     settings.node.name = name.to_owned();
     settings.cluster.join.0 = join.to_vec();
+    settings.search.index = name == "a";
     settings.edge_secret = Some(SECRET.to_owned().into());
     settings
 }
@@ -121,8 +123,8 @@ async fn node_at(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>, at:
             stop: member.stop,
             close: Box::new(|| -> Pending<()> { Box::pin(std::future::ready(())) }),
         };
-        let public = built(settings, runtime.clone(), running).expect("built").public;
-        Node { address, public, admin, _folder: folder }
+        let Built { public, within, .. } = built(settings, runtime.clone(), running).expect("built");
+        Node { address, public, staff: within.expect("a node").staff, admin, _folder: folder }
     })
     .await
 }
@@ -386,4 +388,33 @@ async fn a_webhook_goes_through_the_tunnel_to_a_node() {
     // Only a node knows which channels exist. An edge without a node responds with 503.
     let (status, problem) = answered(&edge.what.public, ("POST", "/channels/wa"), "", Some(json!({}))).await;
     assert_eq!((status, problem["code"].as_str()), (StatusCode::NOT_FOUND, Some("no_channel")));
+}
+
+/// Repeats a search until its response passes a check.
+#[expect(clippy::disallowed_methods, reason = "a test waits for a condition")]
+async fn search_until(staff: &Router, token: &str, check: impl Fn(&Value) -> bool) {
+    let searching = async {
+        while !check(&ask(staff, ("GET", "/v1/records?q=forwarded"), token, None).await.1) {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, searching).await.expect("the search gives the expected response");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_node_without_an_index_forwards_searches_to_the_peer_that_has_one() {
+    let mut nodes = three(&store()).await;
+    let (public, staff) = (nodes[1].what.public.clone(), nodes[2].what.staff.clone());
+    let customer = Customer::create(&public).await;
+    customer.say(&public, "forwarded").await;
+    let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "test"});
+    let (_, signed_in) = answered(&staff, ("POST", "/v1/sign-in"), "", Some(body)).await;
+    let token = signed_in["token"].as_str().expect("a token");
+    let leave = format!("/v1/sessions/{}/leave", customer.session);
+    answered(&public, ("POST", &leave), &customer.token, Some(json!({"then": "close"}))).await;
+
+    let snippet = json!([{"text": "forwarded", "match": true}]);
+    search_until(&staff, token, |page| page["records"][0]["snippets"][0]["parts"] == snippet).await;
+    nodes[0].kill();
+    search_until(&staff, token, |problem| problem["code"] == "search_unavailable").await;
 }

@@ -1,0 +1,125 @@
+//! Searches the items that other systems have added to contacts, under the rules for contact history.
+
+use axum::Json;
+use holdfast_indexer::{Kind, Search, item_excerpts};
+use holdfast_search::{Hit, Query, Request};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::access::{ContactUser, contact_id_of, find_contact};
+use super::errors::unavailable;
+use super::responses::ContactItem;
+use crate::contact::{Contact, EntryId};
+use crate::edge::http::Params;
+use crate::edge::resource::{Routes, handlers};
+use crate::edge::staff::records::related_sessions::through_session;
+use crate::edge::staff::search::params::{period, text_query};
+use crate::edge::staff::search::{PAGE, Results, contact_entries, run};
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::search::Snippet;
+use crate::json::time::Moment;
+use crate::types::ContactId;
+
+pub(super) fn routes() -> Routes {
+    handlers![search_contact_items]
+}
+
+/// A page of items.
+#[derive(Serialize, ToSchema)]
+struct FoundItems {
+    items: Vec<FoundItem>,
+    /// The number of matches on all pages.
+    total: u64,
+    /// Present while the index is being rebuilt: earlier items may be missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    complete_from: Option<Moment>,
+    /// The `cursor` of the next page; null on the last one.
+    #[schema(required)]
+    cursor: Option<String>,
+}
+
+/// An item and its contact.
+#[derive(Serialize, ToSchema)]
+struct FoundItem {
+    at: Moment,
+    item: ContactItem,
+    contact_id: String,
+    /// The contact's name, or else one of its identifiers.
+    #[schema(required)]
+    contact_name: Option<String>,
+    /// Up to three excerpts of the title and text; empty without `q`.
+    snippets: Vec<Snippet>,
+}
+
+/// Search the items of all contacts, newest first
+///
+/// `q` has the syntax of `GET /v1/records`; without it, all items are listed. A `from` or `to` without an offset
+/// is in `zone`, or else in UTC. Agents must pass `through`, and get only the items of that conversation's
+/// contact. A page can be shorter than `limit`; only a null `cursor` ends the list.
+#[utoipa::path(get, path = "/v1/contacts/items", tag = "contacts",
+    params(("q" = Option<String>, Query), ("contact_id" = Option<String>, Query), ("through" = Option<String>, Query),
+        ("from" = Option<String>, Query), ("to" = Option<String>, Query), ("zone" = Option<String>, Query),
+        ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
+    responses((status = 200, body = FoundItems), (status = 403, description = "not_allowed"),
+        (status = 503, description = "search_unavailable")))]
+async fn search_contact_items(user: ContactUser, params: Params) -> Result<Json<FoundItems>, Problem> {
+    let outcome = search(&user, &params).await;
+    let Results { entries: items, cursor, coverage } =
+        user.audited("item_search", user.readable.join(","), outcome)?;
+    Ok(Json(FoundItems { items, total: coverage.total, complete_from: coverage.complete_from, cursor }))
+}
+
+async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem>, Problem> {
+    let detail = "`cursor` must be the value that the previous page returned.";
+    let invalid = || Problem::field(Code::MalformedQuery, "cursor", detail);
+    let after = params.text("cursor").map(|text| Hit::from_cursor(text).ok_or_else(invalid)).transpose()?;
+    let (query, (from, to)) = (text_query(&user.center, params)?, period(params)?);
+    let limit = params.number("limit")?.unwrap_or(PAGE.1).clamp(1, PAGE.0);
+    let ids = match selected_contact(user, params).await? {
+        Some(contact) => Some(contact_entries(&*user.router, &contact, &user.readable, Kind::Item).await?),
+        None => None,
+    };
+    let (from, to) = (from.map(|from| from.0), to.map(|to| to.0));
+    let request = Request { query: query.clone(), ids, from, to, after, limit, ..Request::default() };
+    let search = Search { kind: Kind::Item, units: user.readable.clone(), request };
+    let query = query.as_ref();
+    run(&user.shared, search, |id| check(user, query, EntryId(u128::from_be_bytes(id)))).await
+}
+
+/// The contact of `contact_id` or `through`. Only supervisors may search all contacts.
+async fn selected_contact(user: &ContactUser, params: &Params) -> Result<Option<Contact>, Problem> {
+    let invalid = || Problem::field(Code::MalformedQuery, "contact_id", "`contact_id` must be a contact ID.");
+    let id = match (params.text("contact_id"), through_session(params)?) {
+        (Some(text), _) => ContactId::parse(text).ok_or_else(invalid)?,
+        (None, Some(session)) => contact_id_of(&*user.router, session).await?,
+        (None, None) if user.is_supervisor() => return Ok(None),
+        (None, None) => {
+            let detail = "Agents must pass `through` with a conversation that they hold.";
+            return Err(Problem::field(Code::NotAllowed, "through", detail));
+        }
+    };
+    user.read(id, params).await.map(Some)
+}
+
+/// The stored item of a hit, if the caller may read it and it matches.
+async fn check(user: &ContactUser, query: Option<&Query>, id: EntryId) -> Result<Option<FoundItem>, Problem> {
+    let item = user.router.contacts().item(id).await.map_err(unavailable)?;
+    let Some(item) = item.filter(|item| user.readable.contains(&item.unit)) else { return Ok(None) };
+    let snippets = match query.map(|query| item_excerpts(query, &item, &user.center)) {
+        Some(Some(excerpts)) => Snippet::of_item(excerpts),
+        Some(None) => return Ok(None),
+        None => Vec::new(),
+    };
+    let contact = find_contact(&*user.router, item.contact).await?;
+    Ok(contact.filter(|contact| contact.is_visible_in(&user.readable)).map(|contact| {
+        let identifier = || contact.identifiers().first().map(|identifier| identifier.value.clone());
+        FoundItem {
+            at: Moment(item.at),
+            item: (&item).into(),
+            contact_id: contact.id().to_string(),
+            contact_name: contact.names().into_iter().next().or_else(identifier),
+            snippets,
+        }
+    }))
+}

@@ -1,0 +1,271 @@
+//! Record lists with a text query, or with a filter that the store's lists do not have.
+
+use std::sync::Arc;
+
+use axum::Json;
+use holdfast_indexer::{Key, Kind, Search, conversation_excerpts, state_filter};
+use holdfast_search::{Excerpts, Filter, Hit, Query, Request};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::{List, Listed, authorize};
+use crate::center::{Center, StaffRole};
+use crate::edge::ApiState;
+use crate::edge::auth::{Session, Staff};
+use crate::edge::http::Params;
+use crate::edge::http::params::Given;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::contacts::access::find_contact;
+use crate::edge::staff::contacts::errors::unavailable;
+use crate::edge::staff::search::params::{require_level, text_query};
+use crate::edge::staff::search::{contact_entries, run};
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::search::Snippet;
+use crate::limits::PAGE_EVENTS;
+use crate::runtime::oneshot;
+use crate::session::Head;
+use crate::session::event::{DeadlineKind, Event, EventKind};
+use crate::shard::api::{Principal, RecordPage, RecordQuery, RequestError};
+use crate::shard::record_matches;
+use crate::text::normalize::fold;
+use crate::types::{Seq, SessionId};
+
+const TAGS_MAX: usize = 8;
+/// The channel of a conversation that has none.
+const WEB: &str = "web";
+
+/// A value of the `missed_deadline` filter: its name, and the kind of deadline unless it is `none`.
+type Missed = (&'static str, Option<DeadlineKind>);
+
+const MISSED: [Missed; 4] = [
+    ("first", Some(DeadlineKind::FirstReply)),
+    ("next", Some(DeadlineKind::NextReply)),
+    ("idle", Some(DeadlineKind::Idle)),
+    ("none", None),
+];
+
+pub(super) fn routes() -> Routes {
+    handlers![list_matches]
+}
+
+/// The parameters of a record list beyond its [`RecordQuery`].
+pub(super) struct Criteria {
+    text: Option<Query>,
+    channel: Option<String>,
+    data: Vec<(String, Given)>,
+    tags: Vec<String>,
+    missed: Option<Missed>,
+}
+
+impl Criteria {
+    pub fn parse(center: &Center, params: &Params) -> Result<Self, Problem> {
+        let tags: Vec<_> = params.all("tag").into_iter().map(fold).collect();
+        if tags.len() > TAGS_MAX {
+            let detail = format!("`tag` may be given at most {TAGS_MAX} times.");
+            return Err(Problem::field(Code::MalformedQuery, "tag", detail));
+        }
+        let criteria = Self {
+            text: text_query(center, params)?,
+            channel: params.text("channel").map(fold),
+            data: params.below("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
+            tags,
+            missed: params.choice("missed_deadline", &MISSED.map(|missed| (missed.0, missed)))?,
+        };
+        if !criteria.is_empty() {
+            require_level(center)?;
+        }
+        Ok(criteria)
+    }
+
+    pub const fn has_text(&self) -> bool {
+        self.text.is_some()
+    }
+
+    pub const fn needs_index(&self) -> bool {
+        self.has_text() || self.channel.is_some() || !self.data.is_empty()
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        !self.needs_index() && self.tags.is_empty() && self.missed.is_none()
+    }
+
+    /// Checks what a head can tell. It has no userdata, and only the number of missed deadlines.
+    fn admits(&self, head: &Head) -> bool {
+        self.channel.as_deref().is_none_or(|channel| channel == head.channel.as_deref().unwrap_or(WEB))
+            && self.tags.iter().all(|tag| head.tags.contains(tag))
+            && self.missed.is_none_or(|(_, kind)| kind.is_some() == (head.missed_deadlines > 0))
+    }
+
+    fn filters(&self, query: &RecordQuery) -> Vec<Filter> {
+        let optional = [
+            (Key::Agent, query.agent.as_ref().map(|agent| agent.0.as_str())),
+            (Key::Service, query.service.as_deref()),
+            (Key::Queue, query.queue.as_deref()),
+            (Key::Disposition, query.disposition.as_deref()),
+            (Key::Undelivered, query.undelivered.as_deref()),
+            (Key::Channel, self.channel.as_deref()),
+            (Key::MissedDeadline, self.missed.map(|(name, _)| name)),
+        ];
+        let mut filters: Vec<_> =
+            optional.into_iter().filter_map(|(key, value)| Some(key.is(value?))).collect();
+        filters.extend(query.contact.iter().map(|(key, value)| Key::Contact(key).is(value)));
+        filters.extend(self.tags.iter().map(|tag| Key::Tag.is(tag)));
+        for (key, given) in &self.data {
+            // A plus may be meant literally or as a space.
+            let mut filter = Key::Data(key).is(&given.typed);
+            filter.any_of.push(given.form.clone());
+            filters.push(filter);
+        }
+        if !query.states.is_empty() {
+            filters.push(state_filter(&query.states));
+        }
+        filters
+    }
+}
+
+impl List {
+    /// A page for criteria that are not empty. Tags and missed deadlines do not depend on the index: without a
+    /// complete one, they filter the store's list. The cursor keeps later pages on the same source.
+    pub(super) async fn searched_page(&self) -> Result<Listed, Problem> {
+        let after = self.query.cursor.as_deref().and_then(Hit::from_cursor);
+        if self.criteria.needs_index() || after.is_some() {
+            return self.indexed_page(after).await;
+        }
+        if self.query.cursor.is_none() {
+            match self.indexed_page(None).await {
+                Ok(listed) if listed.coverage.is_some_and(|it| it.complete_from.is_none()) => {
+                    return Ok(listed);
+                }
+                Err(problem) if problem.code != Code::SearchUnavailable => return Err(problem),
+                Ok(_) | Err(_) => {}
+            }
+        }
+        let mut page = self.stored_page().await?;
+        for (session, head) in std::mem::take(&mut page.heads) {
+            if self.criteria.admits(&head) && self.has_missed_the_kind(session).await? {
+                page.heads.push((session, head));
+            }
+        }
+        Ok(page.into())
+    }
+
+    async fn has_missed_the_kind(&self, session: SessionId) -> Result<bool, Problem> {
+        let Some((_, Some(kind))) = self.criteria.missed else { return Ok(true) };
+        let events = visible_events(&self.shared, &self.who, session).await?;
+        let is_it =
+            |event: &Event| matches!(&event.what, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
+        Ok(events.iter().any(is_it))
+    }
+
+    async fn indexed_page(&self, after: Option<Hit>) -> Result<Listed, Problem> {
+        let ids = match self.contact {
+            Some(id) => Some(match find_contact(&*self.router, id).await? {
+                Some(contact) => {
+                    contact_entries(&*self.router, &contact, &self.who.units, Kind::Conversation).await?
+                }
+                None => Vec::new(),
+            }),
+            None => None,
+        };
+        let request = Request {
+            query: self.criteria.text.clone(),
+            restricted: self.who.roles.contains(&StaffRole::Supervisor),
+            filters: self.criteria.filters(&self.query),
+            ids,
+            excluded: self.excluded.map(|session| session.0),
+            from: self.query.from.map(|from| from.0),
+            to: self.query.to.map(|to| to.0),
+            after,
+            limit: self.query.limit,
+        };
+        let search = Search { kind: Kind::Conversation, units: self.who.units.clone(), request };
+        let results = run(&self.shared, search, |id| self.check(SessionId(id))).await?;
+        let mut listed = Listed::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
+        listed.coverage = Some(results.coverage);
+        for (head, snippets) in results.entries {
+            listed.snippets.extend(snippets.map(|snippets| (head.id, snippets)));
+            listed.page.heads.push((head.id, head));
+        }
+        Ok(listed)
+    }
+
+    /// The head and snippets of a hit, if it still passes the filters and the caller can see a match.
+    async fn check(&self, session: SessionId) -> Result<Option<(Head, Option<Vec<Snippet>>)>, Problem> {
+        let Some(head) = self.router.contacts().head(session).await.map_err(unavailable)? else {
+            return Ok(None);
+        };
+        if !record_matches(&self.query, &self.who, &head) || !self.criteria.admits(&head) {
+            return Ok(None);
+        }
+        let Some(query) = &self.criteria.text else { return Ok(Some((head, None))) };
+        let excerpts = excerpts(&self.shared, &self.who, session, query).await?;
+        Ok(excerpts.map(|excerpts| (head, Some(Snippet::of_conversation(excerpts)))))
+    }
+}
+
+/// The events that the caller's `Reader` admits (promise P7); none if they may not read the conversation.
+async fn visible_events(
+    shared: &ApiState,
+    who: &Principal,
+    session: SessionId,
+) -> Result<Vec<Event>, Problem> {
+    let (mut events, mut next) = (Vec::new(), Some(Seq(0)));
+    while let Some(from) = next {
+        let page = match shared.router.page(who.clone(), session, from, PAGE_EVENTS).await {
+            Ok(page) => page,
+            Err(RequestError::Refused(_)) => return Ok(Vec::new()),
+            Err(error) => return Err(error.into()),
+        };
+        next = page.more.then_some(page.next);
+        events.extend(page.events.into_iter().map(Arc::unwrap_or_clone));
+    }
+    Ok(events)
+}
+
+/// Where a query matches the text that the caller may read; `None` unless all of the query does.
+async fn excerpts(
+    shared: &ApiState,
+    who: &Principal,
+    session: SessionId,
+    query: &Query,
+) -> Result<Option<Excerpts>, Problem> {
+    let events = visible_events(shared, who, session).await?;
+    let (query, center, (sender, result)) = (query.clone(), shared.router.center(), oneshot::channel());
+    // Tokenizing a long conversation would delay the tasks that deliver messages.
+    shared
+        .runtime
+        .beside(Box::new(move || drop(sender.send(conversation_excerpts(&query, &events, &center)))));
+    result.await.map_err(|_| Code::Internal.into())
+}
+
+/// Where a query matches one conversation. Both lists are empty unless the whole query matches.
+#[derive(Serialize, ToSchema)]
+struct RecordMatches {
+    /// The first 1,000 events with a match, in order.
+    seqs: Vec<u64>,
+    /// The distinct texts that matched, as they were written.
+    words: Vec<String>,
+}
+
+/// Find the matches of a search in a record's transcript
+///
+/// `q` has the syntax of `GET /v1/records`. This route needs no search index.
+#[utoipa::path(get, path = "/v1/records/{session}/matches", tag = "records",
+    params(("q" = String, Query), ("through" = Option<String>, Query)),
+    responses((status = 200, body = RecordMatches), (status = 404, description = "no_session")))]
+async fn list_matches(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Session(session): Session,
+    params: Params,
+) -> Result<Json<RecordMatches>, Problem> {
+    let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
+    let query = text_query(&shared.router.center(), &params)?.ok_or_else(missing)?;
+    let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
+    shared.audit(caller.name(), "record_search", session.to_string(), allowed.is_ok());
+    let (_, who) = allowed?;
+    let _turn = shared.indexes.admit(&*shared.runtime).await?;
+    let found = excerpts(&shared, &who, session, &query).await?.unwrap_or_default();
+    Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
+}

@@ -1,0 +1,37 @@
+//! The query parameters that the search routes have in common.
+
+use holdfast_indexer::parse_query;
+use holdfast_reports::local::Zone;
+use holdfast_search::Query;
+use jiff::tz::TimeZone;
+
+use crate::center::Center;
+use crate::edge::http::Params;
+use crate::json::errors::{Code, Problem};
+use crate::store::changes::LEVEL;
+use crate::types::Time;
+
+/// Rejects a request below the storage level of the change feed, which the index follows.
+pub fn require_level(center: &Center) -> Result<(), Problem> {
+    if center.level >= LEVEL {
+        return Ok(());
+    }
+    let detail = "Search requires storage level 3. Add a `[reports]` section to the configuration.";
+    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
+}
+
+/// The query in `q`, if there is one. The error does not repeat it.
+pub fn text_query(center: &Center, params: &Params) -> Result<Option<Query>, Problem> {
+    let invalid = |error| Problem::field(Code::MalformedQuery, "q", format!("`q` {error}."));
+    params.words("q").map(|text| parse_query(text, center).map_err(invalid)).transpose()
+}
+
+/// `from` and `to`. Without an offset they are in `zone`, or else in UTC.
+pub fn period(params: &Params) -> Result<(Option<Time>, Option<Time>), Problem> {
+    let zone = match params.text("zone").map(|name| Zone::named(name.trim())) {
+        Some(Ok(zone)) => zone.rules().clone(),
+        Some(Err(error)) => return Err(Problem::field(Code::MalformedQuery, "zone", error.to_string())),
+        None => TimeZone::UTC,
+    };
+    Ok((params.time_in("from", &zone, false)?, params.time_in("to", &zone, true)?))
+}

@@ -1,0 +1,198 @@
+//! What each caller finds in the scene.
+
+use serde_json::{Value, json};
+
+use super::scene::{CARD, Scene};
+use super::{error, found, get, texts};
+use crate::support::Agent;
+
+const NOTHING: [&str; 0] = [];
+
+/// The matching parts of some snippets.
+fn marked(snippets: &Value) -> Vec<&str> {
+    let snippets = snippets.as_array().expect("snippets").iter();
+    let parts = snippets.flat_map(|snippet| snippet["parts"].as_array().expect("parts"));
+    parts.filter(|part| part["match"] == true).filter_map(|part| part["text"].as_str()).collect()
+}
+
+pub async fn syntax_and_snippets(Scene { key, cracked, loose, held, .. }: &Scene) {
+    assert_eq!(found(key, "q=LID").await, [held.as_str(), loose, cracked]);
+    assert_eq!(found(key, "q=glass+lid").await, [loose.as_str(), cracked]);
+    let queries = [
+        "\"glass lid\"",
+        "“glass lid”",
+        "refun*",
+        "ab1234",
+        "grusse koln",
+        "退款",
+        "\"cracked",
+        "order: refund",
+    ];
+    for query in queries {
+        assert_eq!(found(key, &format!("q={query}")).await, [cracked.as_str()], "{query}");
+    }
+    assert_eq!(found(key, "q=unit:demo").await, NOTHING, "a query cannot name a field");
+
+    let page = get(key, "/v1/records?q=cracked lid").await;
+    assert_eq!((&page["total"], &page["cursor"]), (&json!(1), &Value::Null));
+    let snippets = &page["records"][0]["snippets"];
+    assert_eq!(marked(snippets), ["lid", "cracked", "lid"]);
+    let transcript = get(key, &format!("/v1/records/{cracked}/transcript")).await;
+    let first =
+        transcript["events"].as_array().expect("events").iter().find(|event| event["type"] == "message");
+    assert_eq!(snippets[0]["seq"], first.expect("a message")["seq"]);
+    let matches = get(key, &format!("/v1/records/{cracked}/matches?q=cracked lid")).await;
+    assert_eq!(matches["seqs"], json!([snippets[0]["seq"], snippets[1]["seq"]]));
+    assert!(matches["words"].as_array().expect("words").contains(&json!("cracked")), "{matches}");
+    let plain = get(key, "/v1/records").await;
+    assert!(plain.get("total").is_none() && plain["records"][0].get("snippets").is_none(), "{plain}");
+}
+
+pub async fn invalid_queries(Scene { key, cracked, .. }: &Scene) {
+    let tags: String = (0..9).map(|number| format!("&tag=t{number}")).collect();
+    let invalid = [
+        ("q", "q=!?".to_owned()),
+        ("q", "q=l*".to_owned()),
+        ("q", format!("q={}", "a".repeat(1_001))),
+        ("zone", "zone=Mars/Olympus".to_owned()),
+        ("zone", "zone=%2B01:00".to_owned()),
+        ("missed_deadline", "missed_deadline=often".to_owned()),
+        ("tag", tags),
+    ];
+    for (field, query) in invalid {
+        let problem = key.ask("GET", &format!("/v1/records?{query}")).send().await.json();
+        assert_eq!(
+            (&problem["code"], &problem["field"]),
+            (&json!("malformed_query"), &json!(field)),
+            "{query}"
+        );
+    }
+    assert_eq!(error(key, &format!("/v1/records/{cracked}/matches")).await, "400 malformed_query q");
+}
+
+pub async fn roles_and_units(scene: &Scene) {
+    let Scene { ann, ben, cracked, loose, held, foreign, .. } = scene;
+    assert_eq!(found(ann, "q=lid").await, [cracked.as_str()]);
+    assert_eq!(get(ann, "/v1/records?q=lid").await["total"], 1);
+    assert_eq!(found(ben, "q=lid").await, [held.as_str(), loose]);
+    assert_eq!(error(ben, "/v1/records?q=lid&agent=ann").await, "403 not_allowed");
+    assert_eq!(found(ben, "q=cracked&agent=").await, NOTHING);
+    assert_eq!(found(&scene.key("other"), "q=lid").await, [foreign.as_str()]);
+    assert_eq!(found(&scene.key("audit"), "q=lid").await, NOTHING);
+    for name in ["admin", "program"] {
+        assert_eq!(error(&scene.key(name), "/v1/records?q=lid").await, "403 not_allowed", "{name}");
+    }
+    let matches = format!("/v1/records/{cracked}/matches?q=lid");
+    assert_eq!(get(ann, &matches).await["words"], json!(["lid"]));
+    for stranger in [ben, &scene.key("other"), &scene.key("admin"), &scene.key("program")] {
+        assert!(matches!(stranger.ask("GET", &matches).send().await.status, 403 | 404));
+    }
+}
+
+pub async fn hidden_text(scene: &Scene) {
+    let Scene { key, ann, cracked, whatsapp, .. } = scene;
+    let sue = Agent::sign_in(&scene.harness.node, "sue").await;
+    for word in ["whisperword", "noteword"] {
+        assert_eq!(found(ann, &format!("q={word}")).await, [cracked.as_str()], "{word}");
+    }
+    assert_eq!(found(&sue, "q=coachword").await, [cracked.as_str()]);
+    assert_eq!(found(key, "q=editedword").await, [whatsapp.as_str()]);
+    let hidden = [
+        (ann, "coachword"),
+        (ann, "coach*"),
+        (ann, "directword"),
+        (key, "directword"),
+        (key, "retractedword"),
+        (key, "typoword"),
+        (key, "unsentword"),
+        (key, &format!("\"{CARD}\"")),
+    ];
+    for (caller, query) in hidden {
+        let page = get(caller, &format!("/v1/records?q={query}")).await;
+        assert_eq!((&page["total"], &page["records"]), (&json!(0), &json!([])), "{query}");
+        let matches = get(caller, &format!("/v1/records/{cracked}/matches?q={query}")).await;
+        assert_eq!(matches, json!({"seqs": [], "words": []}), "{query}");
+    }
+    let card = get(key, "/v1/records?q=card").await.to_string();
+    assert!(card.contains("My ") && !card.contains(CARD), "{card}");
+}
+
+pub async fn a_customers_other_conversations(scene: &Scene) {
+    let Scene { key, ann, ben, cracked, held, .. } = scene;
+    let cleo = scene.cleo().await;
+    assert_eq!(found(key, &format!("q=lid&contact_id={cleo}")).await, [held.as_str(), cracked]);
+    assert_eq!(found(ben, &format!("q=lid&contact_id={cleo}")).await, [held.as_str()]);
+    for through in [format!("through={held}"), format!("through={held}&contact_id={cleo}")] {
+        let page = get(ben, &format!("/v1/records?q=lid&{through}")).await;
+        assert_eq!(texts(&page["records"], "/session"), [cracked.as_str()], "{through}");
+        assert_eq!(page["total"], 1, "{through}");
+        assert_eq!(found(ben, &format!("q=coachword&{through}")).await, NOTHING);
+        assert!(error(ann, &format!("/v1/records?q=lid&{through}")).await.starts_with("403"));
+    }
+}
+
+pub async fn filters(Scene { key, cracked, loose, held, whatsapp, late, .. }: &Scene) {
+    let expected: [(&str, &[&str]); 12] = [
+        ("channel=WhatsApp", &[whatsapp]),
+        ("channel=web&q=editedword", &[]),
+        ("data.customer.name=dora", &[loose]),
+        ("tag=vip", &[loose, cracked]),
+        ("tag=vip&tag=refund", &[cracked]),
+        ("tag=vip&q=loose", &[loose]),
+        ("missed_deadline=first", &[late]),
+        ("missed_deadline=next", &[]),
+        ("missed_deadline=none&q=example", &[held, loose, cracked]),
+        ("q=lid&agent=ben&state=closed", &[loose]),
+        ("q=lid&contact.email=cleo@example.com&queue=sales&service=shop", &[held, cracked]),
+        ("q=lid&to=2020-01-01", &[]),
+    ];
+    for (query, sessions) in expected {
+        assert_eq!(found(key, query).await, sessions, "{query}");
+    }
+    // These zones are 25 hours apart, so no instant has the same date in both.
+    let started = get(key, &format!("/v1/records/{loose}")).await["started"].clone();
+    let started: jiff::Timestamp = started.as_str().expect("a time").parse().expect("a time");
+    let day = started.in_tz("Pacific/Kiritimati").expect("a zone").date();
+    for filter in ["q=loose", "contact.email=dora@example.com"] {
+        let query = format!("{filter}&from={day}&to={day}&zone=Pacific");
+        assert_eq!(found(key, &format!("{query}/Kiritimati")).await, [loose.as_str()]);
+        assert_eq!(found(key, &format!("{query}/Pago_Pago")).await, NOTHING);
+    }
+}
+
+pub async fn pages_and_csv(Scene { key, cracked, loose, held, .. }: &Scene) {
+    let first = get(key, "/v1/records?q=lid&limit=2").await;
+    assert_eq!(texts(&first["records"], "/session"), [held.as_str(), loose]);
+    let cursor = first["cursor"].as_str().expect("a cursor");
+    let last = get(key, &format!("/v1/records?q=lid&limit=2&cursor={cursor}")).await;
+    assert_eq!(texts(&last["records"], "/session"), [cracked.as_str()]);
+    assert_eq!([&first["total"], &last["total"], &last["cursor"]], [&json!(3), &json!(3), &Value::Null]);
+    assert_eq!(found(key, "q=lid&cursor=null").await.len(), 3);
+
+    let csv = key.ask("GET", "/v1/records?q=glass&format=csv").send().await.text;
+    let sessions: Vec<_> = csv.lines().filter_map(|line| line.split(',').next()).collect();
+    assert_eq!(sessions, ["session", loose.as_str(), cracked.as_str()]);
+}
+
+pub async fn items(scene: &Scene) {
+    let Scene { key, ben, held, .. } = scene;
+    let titles = async |caller: &Agent, query: &str| {
+        texts(&get(caller, &format!("/v1/contacts/items?{query}")).await["items"], "/item/title")
+    };
+    let cleo = scene.cleo().await;
+    let page = get(key, "/v1/contacts/items?q=asked invoi*").await;
+    assert_eq!(texts(&page["items"], "/contact_id"), [cleo.as_str()]);
+    assert_eq!(marked(&page["items"][0]["snippets"]), ["Asked", "invoice"]);
+    assert_eq!(titles(key, "q=invoice").await, ["From dora", "From cleo"]);
+    assert_eq!(titles(key, "q=invoice&to=2020-01-01").await, NOTHING);
+    assert_eq!(titles(key, &format!("contact_id={cleo}")).await, ["From cleo"]);
+    let cursor = get(key, "/v1/contacts/items?limit=1").await["cursor"].clone();
+    assert_eq!(titles(key, &format!("cursor={}", cursor.as_str().expect("a cursor"))).await, ["From cleo"]);
+    assert_eq!(titles(&scene.key("other"), "q=invoice").await, ["From otto"]);
+    assert_eq!(titles(&scene.key("audit"), "q=invoice").await, ["From dora", "From cleo"]);
+    assert_eq!(titles(ben, &format!("q=invoice&through={held}")).await, ["From cleo"]);
+    for caller in [ben, &scene.key("admin"), &scene.key("program")] {
+        assert!(error(caller, "/v1/contacts/items?q=invoice").await.starts_with("403 not_allowed"));
+    }
+    assert_eq!(found(key, "q=invoice").await, NOTHING, "items are not records");
+}

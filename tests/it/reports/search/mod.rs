@@ -1,0 +1,91 @@
+//! Full-text search through the staff API.
+
+mod checks;
+mod scene;
+
+use serde_json::{Value, json};
+
+use self::scene::Scene;
+use super::support::{error, get, post};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer};
+
+/// One text field of each element of a list.
+fn texts(list: &Value, pointer: &str) -> Vec<String> {
+    let fields = list.as_array().expect("a list").iter().filter_map(|entry| entry.pointer(pointer)?.as_str());
+    fields.map(str::to_owned).collect()
+}
+
+/// The sessions on the first page of a record list.
+async fn found(caller: &Agent, query: &str) -> Vec<String> {
+    texts(&get(caller, &format!("/v1/records?{query}")).await["records"], "/session")
+}
+
+/// Waits until a list has this many entries and comes from a complete index.
+async fn wait_for(caller: &Agent, path: &str, count: usize) {
+    until(path, || async {
+        let page = caller.ask("GET", path).send().await.json();
+        (page["total"] == count && page["complete_from"].is_null()).then_some(())
+    })
+    .await;
+}
+
+/// All checks share one node, because each wait for the index takes seconds.
+#[tokio::test]
+async fn staff_find_what_they_may_read() {
+    let mut scene = Scene::play().await;
+    checks::syntax_and_snippets(&scene).await;
+    checks::invalid_queries(&scene).await;
+    checks::roles_and_units(&scene).await;
+    checks::hidden_text(&scene).await;
+    checks::a_customers_other_conversations(&scene).await;
+    checks::filters(&scene).await;
+    checks::pages_and_csv(&scene).await;
+    checks::items(&scene).await;
+
+    let node = &mut scene.harness.node;
+    assert!(node.stop().await.success());
+    let log = node.log();
+    assert!(log.contains("record_search") && log.contains("item_search"), "searches are audited");
+    assert!(!log.contains("cracked") && !log.contains("whisperword"), "queries are not logged");
+
+    std::fs::remove_dir_all(node.data().join("search")).expect("the index is in the store's directory");
+    node.start_again().await;
+    wait_for(&scene.key, "/v1/records?q=lid", 3).await;
+    wait_for(&scene.key, "/v1/contacts/items?q=invoice", 2).await;
+}
+
+#[tokio::test]
+async fn a_node_without_a_usable_directory_starts_and_lists_records() {
+    let center = format!("{}[tag.vip]\n", center());
+    let node =
+        Plan::new().center(&center).set("HOLDFAST_SEARCH__DIRECTORY", "/dev/null/search").start().await;
+    let key = Agent::with_token(&node, KEY);
+    let (plain, tagged) =
+        (Customer::create(&node, "support").await, Customer::create(&node, "support").await);
+    post(&key, &format!("/v1/sessions/{}/tags", tagged.session), json!({"add": ["vip"]})).await;
+    post(&key, &format!("/v1/sessions/{}/close", tagged.session), json!({})).await;
+    until("the tagged record", || async {
+        (found(&key, "tag=vip").await == [&*tagged.session]).then_some(())
+    })
+    .await;
+    assert!(found(&key, "missed_deadline=none&q=&date=1").await.contains(&plain.session));
+    assert!(found(&key, "missed_deadline=first").await.is_empty());
+    for path in ["/v1/records?q=lid", "/v1/records?channel=web", "/v1/records?data.a=b", "/v1/contacts/items"]
+    {
+        assert_eq!(error(&key, path).await, "503 search_unavailable", "{path}");
+    }
+    assert!(node.log().contains("search index"), "{}", node.log());
+}
+
+#[tokio::test]
+async fn search_requires_level_3() {
+    let node = Plan::new().at_level_2().start().await;
+    let key = Agent::with_token(&node, KEY);
+    assert!(!found(&key, "q=").await.is_empty());
+    for filter in ["q=lid", "channel=web", "data.a=b", "tag=vip", "missed_deadline=none"] {
+        assert_eq!(error(&key, &format!("/v1/records?{filter}")).await, "409 level_too_low");
+    }
+    assert_eq!(error(&key, "/v1/contacts/items?q=lid").await, "409 level_too_low");
+}
