@@ -90,7 +90,8 @@ async function historyNamesCustomersAndAuthors({ node, agent, supervisor }) {
   await supervisor.signIn(`${node.staff}/history`, "sue", PASSWORD, { ready: false });
   // Omar came through the API with a nickname and no contact details.
   await page.locator(".hit", { hasText: "Omar has a long question." }).getByText("Omar", { exact: true }).waitFor();
-  await page.getByLabel("Search by customer").fill("Zoë");
+  await page.getByRole("button", { name: "Filter", exact: true }).click();
+  await page.getByLabel("Exact email, phone or name").fill("Zoë");
   await page.keyboard.press("Enter");
   await until("only Zoë is listed", 5000, async () => (await page.locator(".hit").count()) === 1);
   await page.locator(".hit", { hasText: QUESTION }).click();

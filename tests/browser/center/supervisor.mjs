@@ -83,7 +83,7 @@ async function story(person) {
 
   console.log("supervisor: contact search in the history");
   await page.goto(`${node.staff}/history`);
-  await page.getByLabel("Search by customer").fill("demir");
+  await page.getByLabel("Search conversations").fill("demir");
   await page.keyboard.press("Enter");
   await page.getByRole("list", { name: "Contacts" }).getByText("Leyla Demir").waitFor();
   await look(page, "center-history");

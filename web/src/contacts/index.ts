@@ -3,7 +3,7 @@
 export { ContactPanel } from "./ContactPanel.tsx";
 export { ContactDialog } from "./dialogs/ContactDialog.tsx";
 export { tContact } from "./i18n.ts";
-export { contactDetail, contactName } from "./labels.ts";
+export { contactDetail, contactName, labelOf } from "./labels.ts";
 export { ContactModel, useContact } from "./model.ts";
 export { useContactSearch } from "./search.ts";
 export { Attribute, Fact } from "./sections/Facts.tsx";

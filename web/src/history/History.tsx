@@ -10,7 +10,8 @@ import { Store } from "../transport/index.ts";
 import { Finder } from "./finder/Finder.tsx";
 import { Finds } from "./finds.ts";
 import { tHistory } from "./i18n.ts";
-import { isBackwards } from "./search.ts";
+import { isBackwards, viewOf } from "./search.ts";
+import { ItemSheet } from "./sheet/ItemSheet.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 
 import "./history.css";
@@ -39,13 +40,16 @@ function Page({ who }: { who: Me }) {
   useSignalEffect(() => {
     if (!isBackwards(asked.value)) void finds.search(asked.value);
   });
-  const session = asked.value["session"] ?? "";
+  const isItems = viewOf(asked.value) === "items";
+  const session = isItems ? "" : (asked.value["session"] ?? "");
+  const selected = finds.results.value.find(({ id }) => id === asked.value["item"]);
+  const item = selected && "found" in selected ? selected.found : undefined;
   return (
     <Frame page="history" socket={socket} status={<span>{tHistory("status.zone", { zone: zone() })}</span>}>
-      <main class={`past ${session ? "reads" : ""}`}>
+      <main class={`past ${session || item ? "reads" : ""}`}>
         <h1 class="unseen">{tHistory("title")}</h1>
         <Finder finds={finds} />
-        <Sheet session={session} />
+        {isItems ? <ItemSheet found={item} /> : <Sheet session={session} />}
       </main>
     </Frame>
   );

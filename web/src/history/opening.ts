@@ -8,10 +8,12 @@ import { amend } from "../channels/timeline/amendments.ts";
 import { messageText } from "../conversation/index.ts";
 import { callStaff } from "../staff/index.ts";
 import { withRetry } from "../transport/index.ts";
+import { isSample } from "./sample.ts";
 
 export interface Opening {
   nick: string;
   text: string;
+  isSample: boolean;
 }
 
 /** Events per request, and requests per conversation: greetings and flow steps can precede the first message. */
@@ -25,7 +27,8 @@ const LENGTH = 200;
 export function openingOf(events: readonly Event[]): Opening {
   const customers = events.flatMap((event) => (event.type === "joined" && event.party.role === "customer" ? [event.party] : []));
   const first = amend(events).events.find((event) => messageText(event) && customers.some(({ party }) => party === event.by));
-  return { nick: customers[0]?.nick ?? "", text: ((first && messageText(first)) ?? "").slice(0, LENGTH) };
+  const text = ((first && messageText(first)) ?? "").slice(0, LENGTH);
+  return { nick: customers[0]?.nick ?? "", text, isSample: isSample(events) };
 }
 
 async function read(session: string, isWanted: () => boolean): Promise<Opening> {

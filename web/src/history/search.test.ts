@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { contactOf, fromDay, isBackwards, query, toDay } from "./search.ts";
+import { contactOf, fromDay, isBackwards, query, toDay, without } from "./search.ts";
 
 test("a day that was chosen comes back as the same day, and the last one counts whole", () => {
   expect(toDay("from", fromDay("from", "2026-12-01"))).toBe("2026-12-01");
@@ -26,4 +26,17 @@ test("an end before the beginning is noticed, one and the same day is not", () =
   expect(isBackwards({ from: fromDay("from", "2026-12-02"), to: fromDay("to", "2026-12-01") })).toBe(true);
   expect(isBackwards({ from: fromDay("from", "2026-12-02"), to: fromDay("to", "2026-12-02") })).toBe(false);
   expect(isBackwards({ from: "2026-12-02", to: "2026-12-02" })).toBe(false);
+});
+
+test("each tag is its own filter", () => {
+  const asked = { q: '"a&b"', tag: "vip,refund" };
+  expect(query(asked).toString()).toBe("q=%22a%26b%22&tag=vip&tag=refund");
+  expect(without(asked, "tag", "vip")).toEqual({ tag: "refund" });
+  expect(without(asked, "q", asked.q)).toEqual({ q: "" });
+});
+
+test("each view sends only its own filters, and a report's days stay in its zone", () => {
+  expect(query({ tab: "items", q: "lid", agent: "ann" }).toString()).toBe("q=lid");
+  const figure = { metric: "answered", label: "Answered", from: "2026-03-29", zone: "UTC", q: "lid" };
+  expect(query(figure).toString()).toBe("metric=answered&from=2026-03-29&zone=UTC");
 });

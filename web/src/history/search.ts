@@ -2,14 +2,46 @@
 
 import type { Asked } from "../staff/address.ts";
 
-/** What the list can be asked for, in the order of the form. */
-export const FILTERS = ["from", "to", "contact", "agent", "queue", "service", "state", "disposition"] as const;
-export type Filter = (typeof FILTERS)[number];
+/** What the page lists: conversations, other interactions, or the conversations behind a report's figure. */
+export type View = keyof typeof FILTERS;
+
+const DIMENSIONS = ["agent", "queue", "service", "channel", "tag", "missed_deadline"] as const;
+
+/** The filters of each view, in the order in which they are shown. */
+export const FILTERS = {
+  conversations: ["q", "from", "to", "contact", ...DIMENSIONS, "state", "disposition"],
+  items: ["q", "from", "to"],
+  figure: ["metric", "part", "of", "from", "to", "zone", "time", "service_level", "unit", "bot", ...DIMENSIONS],
+} as const;
+export type Filter = (typeof FILTERS)[View][number];
+
+export const DEADLINES = ["first", "next", "idle", "none"] as const;
+/** The channel of a web chat. */
+export const WEB = "web";
+
+export const viewOf = ({ metric, tab }: Asked): View => (metric ? "figure" : tab === "items" ? "items" : "conversations");
+
+/** The address separates several tags by commas. */
+export const tagsOf = ({ tag = "" }: Asked): string[] => [...new Set(tag.split(","))].filter(Boolean);
+
+/** The active filters of the view, with one entry for each tag. */
+export function filterValues(asked: Asked): [Filter, string][] {
+  const values = (filter: Filter) => (filter === "tag" ? tagsOf(asked) : [asked[filter] ?? ""].filter(Boolean));
+  return FILTERS[viewOf(asked)].flatMap((filter) => values(filter).map((value): [Filter, string] => [filter, value]));
+}
+
+/** The change of the address that removes one filter. */
+export function without(asked: Asked, filter: Filter, value: string): Asked {
+  const remaining = filter === "tag" ? tagsOf(asked).filter((tag) => tag !== value) : [];
+  return { [filter]: remaining.join(",") };
+}
 
 /** The states of a record that people tell apart. */
 export const STATES = ["open", "offline", "closed"] as const;
 
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
+
+export const isDay = (text: string): boolean => DAY.test(text);
 
 /** The beginning of a day in the reader's zone; null for what is no day. `2026-12-24` */
 function midnight(day: string, later = 0): Date | null {
@@ -56,17 +88,16 @@ export function contactOf(text: string): [key: string, value: string] {
   return /^[+\d][\d\s()/-]{4,}$/.test(said) ? ["phone", said] : ["name", said];
 }
 
-/** The query for `GET /v1/records`. */
+/** The query of the view's route. Days are the reader's, except in a report, which names its zone. */
 export function query(asked: Asked): URLSearchParams {
   const out = new URLSearchParams();
-  for (const filter of FILTERS) {
-    const value = asked[filter];
-    if (!value) continue;
+  const isLocal = viewOf(asked) !== "figure";
+  for (const [filter, value] of filterValues(asked)) {
     if (filter === "contact") {
       const [key, said] = contactOf(value);
       out.set(`contact.${key}`, said);
-    } else if (DAY.test(value) && (filter === "from" || filter === "to")) out.set(filter, fromDay(filter, value));
-    else out.set(filter, value);
+    } else if (isLocal && DAY.test(value) && (filter === "from" || filter === "to")) out.set(filter, fromDay(filter, value));
+    else out.append(filter, value);
   }
   return out;
 }

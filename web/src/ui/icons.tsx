@@ -201,6 +201,12 @@ export const StarIcon = /* @__PURE__ */ icon(() => (
 ));
 export const WarningIcon = /* @__PURE__ */ icon(() => <path d="M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" />);
 export const BellIcon = /* @__PURE__ */ icon(() => <path d="M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" />);
+export const HelpIcon = /* @__PURE__ */ icon(() => (
+  <>
+    <circle cx="8" cy="8" r="6" />
+    <path d="M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" />
+  </>
+));
 export const TagIcon = /* @__PURE__ */ icon(() => <path d="M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" />);
 export const EditIcon = /* @__PURE__ */ icon(() => <path d="M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" />);
 export const TrayIcon = /* @__PURE__ */ icon(() => <path d="M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" />);

@@ -137,6 +137,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("routing reasons and takeover", "center/supervisor.mjs"),
             ("channels on the desk", "center/channels.mjs"),
             ("reports and the wallboard", "reports/reports.mjs"),
+            ("search", "reports/search.mjs"),
             ("agents and a supervisor", "floor.mjs"),
         ] {
             part(name, &mut script(file))?;

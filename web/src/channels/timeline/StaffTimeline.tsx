@@ -22,6 +22,8 @@ interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts"> {
   describe?: DescribeEvent;
   /** The first unread event, which gets a "New" marker. */
   unread?: number | undefined;
+  /** An event to scroll to. */
+  reveal?: number | undefined;
   children?: ComponentChildren;
 }
 

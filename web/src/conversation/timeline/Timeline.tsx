@@ -22,6 +22,8 @@ import "../conversation.css";
 
 /** Rows rendered at first, and added each time the user scrolls to the top. */
 const PAGE_ROWS = 120;
+/** Rows rendered before a revealed one. */
+const CONTEXT_ROWS = 20;
 /** The distance from an edge that counts as being at it. */
 const NEAR_PX = 80;
 
@@ -43,6 +45,8 @@ interface TimelineProps {
   original?: (until: string) => string;
   /** The first unread event, which gets a "New" marker. */
   unread?: number | undefined;
+  /** An event to scroll to. It stays rendered, however far back it is. */
+  reveal?: number | undefined;
   /** The id of the log element. */
   id?: string;
   /** Rendered below the events, such as `Pending` and `TypingIndicator`. */
@@ -59,6 +63,7 @@ export function Timeline({
   original,
   customer,
   unread,
+  reveal,
   id,
   children,
 }: TimelineProps) {
@@ -81,7 +86,8 @@ export function Timeline({
     () => computed(() => model.outbox.value.findLast(({ frame }) => frame.op === "send")?.n),
     [model],
   ).value;
-  const list = all.value.slice(-shown.value);
+  const revealed = reveal ? all.value.findLastIndex((row) => "event" in row && row.event.seq <= reveal) : -1;
+  const list = all.value.slice(-Math.max(shown.value, revealed < 0 ? 0 : all.value.length - revealed + CONTEXT_ROWS));
   const hasMore = list.length < all.value.length;
   const toEnd = () => {
     const { current } = scroller;
@@ -91,7 +97,7 @@ export function Timeline({
     const { current } = scroller;
     if (!current || !hasMore) return;
     fromEnd.current = current.scrollHeight - current.scrollTop;
-    shown.value += PAGE_ROWS;
+    shown.value = list.length + PAGE_ROWS;
   };
   const scrolled = () => {
     const { current } = scroller;
@@ -114,6 +120,11 @@ export function Timeline({
   useLayoutEffect(() => {
     if (sending) atEnd.current = true;
   }, [sending]);
+  useLayoutEffect(() => {
+    if (!reveal) return;
+    atEnd.current = false;
+    scroller.current?.querySelector(`[data-seq="${reveal}"]`)?.scrollIntoView({ block: "center" });
+  }, [reveal]);
   useLayoutEffect(toEnd);
   useLayoutEffect(() => void loadMarkdown(), []);
   useEffect(() => {

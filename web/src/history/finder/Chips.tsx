@@ -1,11 +1,13 @@
-/** The filters that hold; a press takes one away. Who is looked for stands in the field above. */
+/** The active filters, except the one in the search field. Pressing one removes it. */
 
 import { isolate, language } from "../../i18n/index.ts";
-import { type Asked, ask, asked } from "../../staff/address.ts";
-import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
+import { displayTitle } from "../../i18n/names.ts";
+import { ask, asked } from "../../staff/address.ts";
+import { agentName, channelTitle, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
 import { CloseIcon } from "../../ui/index.tsx";
 import { tHistory } from "../i18n.ts";
-import { FILTERS, type Filter, toDay } from "../search.ts";
+import { DEADLINES, type Filter, filterValues, isDay, toDay, WEB, without } from "../search.ts";
+import { fieldFilter } from "./SearchField.tsx";
 
 const dayWord = (filter: "from" | "to", said: string): string => {
   const chosen = toDay(filter, said);
@@ -16,43 +18,73 @@ const dayWord = (filter: "from" | "to", said: string): string => {
   return new Intl.DateTimeFormat(language.value, options).format(at);
 };
 
-/** What a filter says in words. */
-function word(filter: Filter, said: string): string {
+/** An instant in a report's zone, whose intervals can be shorter than a day. */
+function instantWord(instant: string, timeZone: string): string {
+  try {
+    return new Intl.DateTimeFormat(language.value, { dateStyle: "medium", timeStyle: "short", timeZone }).format(new Date(instant));
+  } catch {
+    return instant;
+  }
+}
+
+export const channelName = (channel: string): string => (channel === WEB ? tHistory("filter.web") : channelTitle(channel));
+
+/** A filter in words; empty if it needs no mention. `zone` is set for the filters of a report. */
+export function filterText(filter: Filter, value: string, zone = ""): string {
   switch (filter) {
     case "from":
-      return tHistory("filter.fromIs", { day: dayWord("from", said) });
     case "to":
-      return tHistory("filter.toIs", { day: dayWord("to", said) });
+      return tHistory(`filter.${filter}Is`, { day: zone && !isDay(value) ? instantWord(value, zone) : dayWord(filter, value) });
     case "agent":
-      return agentName(said);
+    case "bot":
+      return agentName(value);
     case "queue":
-      return queueTitle(said);
+      return queueTitle(value);
     case "service":
-      return serviceTitle(said);
+      return serviceTitle(value);
+    case "unit":
+      return displayTitle(value);
+    case "channel":
+      return channelName(value);
+    case "tag":
+      return tagTitle(value);
     case "state":
-      return ["new", "open", "offline", "closed"].includes(said) ? tHistory(`state.${said}` as "state.open") : said;
+      return ["new", "open", "offline", "closed"].includes(value) ? tHistory(`state.${value}` as "state.open") : value;
+    case "missed_deadline": {
+      const deadline = DEADLINES.find((known) => known === value);
+      return deadline ? tHistory(`missed.${deadline}`) : value;
+    }
     case "disposition":
-      return resultName(said);
-    default:
-      return said;
+      return resultName(value);
+    case "time":
+      return value === "business" ? tHistory("figure.business") : "";
+    case "metric":
+    case "part":
+    case "of":
+    case "service_level":
+      return "";
+    case "q":
+    case "contact":
+    case "zone":
+      return value;
   }
 }
 
 export function Chips() {
-  const held: Asked = asked.value;
+  const active = filterValues(asked.value).filter(([filter]) => filter !== fieldFilter());
   return (
     <>
-      {FILTERS.filter((filter) => filter !== "contact" && held[filter]).map((filter) => {
-        const text = word(filter, held[filter] ?? "");
-        const label = tHistory("filter.away", { filter: `${tHistory(`filter.${filter}`)} ${isolate(text)}` });
+      {active.map(([filter, value]) => {
+        const text = filterText(filter, value);
+        const label = tHistory("filter.away", { filter: `${tHistory(`filter.${filter}` as "filter.tag")} ${isolate(text)}` });
         return (
           <button
-            key={filter}
+            key={`${filter} ${value}`}
             type="button"
             class="chip"
             aria-label={label}
             title={label}
-            onClick={() => ask({ [filter]: "" }, { step: true })}
+            onClick={() => ask(without(asked.value, filter, value), { step: true })}
           >
             <span dir="auto">{text}</span>
             <CloseIcon size="small" />

@@ -3,13 +3,20 @@
 import { type Signal, useSignal } from "@preact/signals";
 import { isolate } from "../../i18n/index.ts";
 import { type Asked, ask, asked } from "../../staff/address.ts";
-import { agentName, choices, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
+import { agentName, availableTags, choices, hasLevel3, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, Field, PlusIcon } from "../../ui/index.tsx";
 import { tHistory } from "../i18n.ts";
-import { fromDay, STATES, toDay } from "../search.ts";
+import { DEADLINES, fromDay, STATES, tagsOf, toDay, viewOf, WEB } from "../search.ts";
+import { channelName } from "./Chips.tsx";
+import { fieldFilter } from "./SearchField.tsx";
+
+/** Fields whose text is the filter's value. */
+const PLAIN = ["contact", "queue", "service", "state", "disposition", "channel", "missed_deadline"];
+/** The server's limit. */
+const TAGS_MAX = 8;
 
 export function Filters() {
   return (
@@ -25,8 +32,7 @@ function Form({ held }: { held: Asked }) {
   const trouble = useSignal("");
   const known = choices.value;
   const agents: Choice[] = (known?.agents ?? []).map(({ agent: value, nick }) => ({ value, label: nick || value }));
-  const results = [...new Set(known?.services.flatMap(({ dispositions }) => dispositions))].sort((a, b) => a.localeCompare(b));
-  const any = tHistory("filter.any");
+  const isItems = viewOf(held) === "items";
 
   const submit = (form: HTMLFormElement) => {
     const fields = new FormData(form);
@@ -38,14 +44,16 @@ function Form({ held }: { held: Asked }) {
       return;
     }
     form.closest<HTMLElement>("[popover]")?.hidePopover();
-    const same = ["queue", "service", "state", "disposition"].map((name) => [name, text(name)]);
+    const same = PLAIN.filter((name) => fields.has(name)).map((name) => [name, text(name)]);
     ask(
       {
         ...Object.fromEntries(same),
         from: fromDay("from", text("from")),
         to: fromDay("to", text("to")),
-        agent: choice?.value ?? typed,
+        ...(isItems ? {} : { agent: choice?.value ?? typed }),
+        tag: [...tagsOf(held), text("tag")].filter(Boolean).join(","),
         session: "",
+        item: "",
       },
       { step: true },
     );
@@ -62,27 +70,50 @@ function Form({ held }: { held: Asked }) {
         <Field label={tHistory("filter.from")} name="from" type="date" defaultValue={toDay("from", held["from"] ?? "")} />
         <Field label={tHistory("filter.to")} name="to" type="date" defaultValue={toDay("to", held["to"] ?? "")} />
       </div>
-      {isSupervisor.value && <Agent agents={agents} text={agent} trouble={trouble} />}
-      <div class="two">
-        <Select name="queue" held={held} any={any} all={known?.queues.map(({ queue }) => [queue, queueTitle(queue)])} />
-        <Select
-          name="service"
-          held={held}
-          any={any}
-          all={known?.services.map(({ service }) => [service, serviceTitle(service)])}
-        />
-        <Select name="state" held={held} any={any} all={STATES.map((state) => [state, tHistory(`state.${state}`)])} />
-        <Select
-          name="disposition"
-          held={held}
-          any={any}
-          all={results.length ? results.map((code) => [code, resultName(code)]) : undefined}
-        />
-      </div>
+      {!isItems && fieldFilter() === "q" && (
+        <Field label={tHistory("filter.contact")} hint={tHistory("find.hint")} name="contact" defaultValue={held["contact"] ?? ""} />
+      )}
+      {!isItems && isSupervisor.value && <Agent agents={agents} text={agent} trouble={trouble} />}
+      {!isItems && <Selects held={held} />}
       <Button type="submit" primary>
         {tHistory("filter.go")}
       </Button>
     </form>
+  );
+}
+
+function Selects({ held }: { held: Asked }) {
+  const known = choices.value;
+  const results = [...new Set(known?.services.flatMap(({ dispositions }) => dispositions))].sort((a, b) => a.localeCompare(b));
+  const channels = [WEB, ...(known?.channels ?? []).map(({ channel }) => channel)];
+  const activeTags = tagsOf(held);
+  const tags = activeTags.length < TAGS_MAX ? availableTags().filter((tag) => !activeTags.includes(tag)) : [];
+  const any = tHistory("filter.any");
+  return (
+    <div class="two">
+      <Select name="queue" held={held} any={any} all={known?.queues.map(({ queue }) => [queue, queueTitle(queue)])} />
+      <Select name="service" held={held} any={any} all={known?.services.map(({ service }) => [service, serviceTitle(service)])} />
+      <Select name="state" held={held} any={any} all={STATES.map((state) => [state, tHistory(`state.${state}`)])} />
+      <Select
+        name="disposition"
+        held={held}
+        any={any}
+        all={results.length ? results.map((code) => [code, resultName(code)]) : undefined}
+      />
+      {hasLevel3() && (
+        <>
+          <Select name="channel" held={held} any={any} all={channels.map((channel) => [channel, channelName(channel)])} />
+          <Select
+            name="missed_deadline"
+            held={held}
+            any={any}
+            all={DEADLINES.map((deadline) => [deadline, tHistory(`deadline.${deadline}`)])}
+          />
+        </>
+      )}
+      {/* A chosen tag is added to the active ones. */}
+      {tags.length > 0 && <Select name="tag" held={{}} any={any} all={tags.map((tag) => [tag, tagTitle(tag)])} />}
+    </div>
   );
 }
 
@@ -104,7 +135,7 @@ function Agent({ agents, text, trouble }: { agents: Choice[]; text: Signal<strin
 }
 
 interface SelectProps {
-  name: "queue" | "service" | "state" | "disposition";
+  name: "queue" | "service" | "state" | "disposition" | "channel" | "missed_deadline" | "tag";
   held: Asked;
   any: string;
   /** Without a list any text can be asked for. */

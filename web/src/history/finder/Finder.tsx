@@ -2,44 +2,55 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { isolate } from "../../i18n/index.ts";
+import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { hasLevel3 } from "../../staff/choices.ts";
-import { Button, SearchIcon } from "../../ui/index.tsx";
+import { isSupervisor } from "../../staff/index.ts";
+import { Button } from "../../ui/index.tsx";
+import { shareText } from "../contribution.ts";
 import type { Finds } from "../finds.ts";
 import { tHistory } from "../i18n.ts";
-import { FILTERS, isBackwards } from "../search.ts";
+import { isSampleShown } from "../sample.ts";
+import { FILTERS, filterValues, isBackwards, viewOf } from "../search.ts";
 import { Chips } from "./Chips.tsx";
 import { Contacts } from "./Contacts.tsx";
+import { Figure, useMetricUnit } from "./Figure.tsx";
 import { Filters } from "./Filters.tsx";
 import { Hit } from "./Hit.tsx";
+import { ItemHit } from "./ItemHit.tsx";
 import { SaveList } from "./SaveList.tsx";
+import { SearchField } from "./SearchField.tsx";
+import { Views } from "./Views.tsx";
 
 export function Finder({ finds }: { finds: Finds }) {
-  const heads = finds.heads.value;
+  const results = finds.results.value;
   const state = finds.state.value;
-  const isDone = state === "all" || state === "more";
+  const view = viewOf(asked.value);
+  const unit = useMetricUnit(asked.value["metric"] ?? "");
   return (
     <section class="finder" aria-label={tHistory("finds.title")}>
-      <Person />
-      {hasLevel3() && <Contacts text={asked.value["contact"] ?? ""} />}
-      <div class="chips">
-        <Chips />
-        <Filters />
-      </div>
+      {view === "figure" ? <Figure /> : <Controls />}
       <div class="count-line">
-        <span role="status">
-          {isDone && heads.length > 0 && tHistory(state === "all" ? "finds.all" : "finds.some", { count: heads.length })}
-          {state === "asks" && tHistory(finds.isSlow.value ? "finds.slow" : "finds.asks")}
-        </span>
-        {heads.length > 0 && <SaveList />}
+        <span role="status">{count(finds)}</span>
+        {isSampleShown.value && <span class="chip sample">{tHistory("sample")}</span>}
+        {results.length > 0 && view === "conversations" && <SaveList />}
+      </div>
+      <div role="status">
+        {finds.completeFrom.value && (
+          <p class="notice">{tHistory("finds.incomplete", { time: dayAndTime(finds.completeFrom.value) })}</p>
+        )}
+        {finds.unlisted.value > 0 && <p class="notice">{tHistory("figure.unlisted", { count: finds.unlisted.value })}</p>}
       </div>
       <div class="roll-list">
         <Nothing finds={finds} />
         <ul>
-          {heads.map((head) => (
-            <Hit key={head.session} head={head} />
-          ))}
+          {results.map((result) =>
+            "head" in result ? (
+              <Hit key={result.id} head={result.head} contribution={result.share && shareText(result.share, unit)} />
+            ) : (
+              <ItemHit key={result.id} found={result.found} />
+            ),
+          )}
         </ul>
         {state === "more" && <More finds={finds} />}
       </div>
@@ -47,46 +58,38 @@ export function Finder({ finds }: { finds: Finds }) {
   );
 }
 
-/** Looks for somebody by what they gave. */
-function Person() {
-  const box = useRef<HTMLInputElement>(null);
-  const said = asked.value["contact"] ?? "";
-  useEffect(() => {
-    if (box.current && box.current.value !== said) box.current.value = said;
-  }, [said]);
-  const go = () => ask({ contact: box.current?.value.trim() ?? "", session: "" }, { step: true });
+function Controls() {
+  const { q, contact } = asked.value;
+  const isItems = viewOf(asked.value) === "items";
   return (
-    <form
-      class="find"
-      role="search"
-      onSubmit={(sent) => {
-        sent.preventDefault();
-        go();
-      }}
-    >
-      <SearchIcon />
-      <input
-        ref={box}
-        type="search"
-        dir="auto"
-        aria-label={tHistory("find.label")}
-        placeholder={tHistory("find.hint")}
-        onInput={({ currentTarget }) => {
-          if (!currentTarget.value && said) go();
-        }}
-      />
-      <Button type="submit" bare small>
-        {tHistory("find.go")}
-      </Button>
-    </form>
+    <>
+      <SearchField />
+      {(isItems || (hasLevel3() && isSupervisor.value)) && <Views />}
+      {hasLevel3() && !isItems && <Contacts text={contact ?? q ?? ""} />}
+      <div class="chips">
+        <Chips />
+        <Filters />
+      </div>
+    </>
   );
+}
+
+/** The number of results, or the progress of the search. */
+function count({ state, results, total, isSlow }: Finds): string {
+  const loaded = results.value.length;
+  if (state.value === "asks") return tHistory(isSlow.value ? "finds.slow" : "finds.asks");
+  if (loaded === 0) return "";
+  const all = state.value === "all" ? loaded : total.value;
+  if (all === null) return tHistory("finds.some", { count: loaded });
+  return tHistory(viewOf(asked.value) === "items" ? "items.all" : "finds.all", { count: all });
 }
 
 /** Why nothing is listed, and what to do. */
 function Nothing({ finds }: { finds: Finds }) {
-  const isAsked = FILTERS.some((filter) => asked.value[filter]);
-  const away = isAsked && (
-    <Button onClick={() => ask(Object.fromEntries(FILTERS.map((filter) => [filter, ""])), { step: true })}>
+  const view = viewOf(asked.value);
+  const isAsked = filterValues(asked.value).length > 0;
+  const away = isAsked && view !== "figure" && (
+    <Button onClick={() => ask(Object.fromEntries(FILTERS[view].map((filter) => [filter, ""])), { step: true })}>
       {tHistory("filter.allAway")}
     </Button>
   );
@@ -94,13 +97,20 @@ function Nothing({ finds }: { finds: Finds }) {
     return <Empty title={tHistory("finds.backwards")} how={tHistory("finds.backwardsHow")} more={away} />;
   }
   if (finds.state.value === "refused") {
-    const { detail = "", title = "" } = finds.refusal.value ?? {};
-    const how = tHistory("finds.refusedHow", { detail: isolate((detail || title).replace(/\.$/, "")) });
+    const { detail = "", title = "", code, field } = finds.refusal.value ?? {};
+    if (code === "search_unavailable") {
+      const retry = <Button onClick={() => void finds.reload()}>{tHistory("sheet.again")}</Button>;
+      return <Empty title={tHistory("finds.unavailable")} how={tHistory("finds.unavailableHow")} more={retry} />;
+    }
+    const rejected = tHistory("finds.refusedHow", { detail: isolate((detail || title).replace(/\.$/, "")) });
+    const how = code === "malformed_query" && field === "q" ? tHistory("finds.badText") : rejected;
     return <Empty title={tHistory("finds.refused")} how={how} more={away} />;
   }
-  if (finds.state.value !== "all" || finds.heads.value.length > 0) return null;
+  if (finds.state.value !== "all" || finds.results.value.length > 0) return null;
   const kind = isAsked ? "none" : "empty";
-  return <Empty title={tHistory(`finds.${kind}`)} how={tHistory(`finds.${kind}How`)} more={away} />;
+  const subject = view === "items" ? "items" : "finds";
+  const how = view === "figure" ? "figure.noneHow" : asked.value["q"] ? "text.noneHow" : (`${subject}.${kind}How` as const);
+  return <Empty title={tHistory(`${subject}.${kind}`)} how={tHistory(how)} more={away} />;
 }
 
 function Empty({ title, how, more }: { title: string; how: string; more: ComponentChildren }) {

@@ -6,7 +6,7 @@ import type { RecordHead } from "../../api/index.ts";
 import { ChannelBadge, StaffTimeline } from "../../channels/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
-import { ask } from "../../staff/address.ts";
+import { ask, asked } from "../../staff/address.ts";
 import { agentName, hasLevel3, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
 import { callStaff, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
@@ -15,8 +15,10 @@ import { Problem } from "../../transport/index.ts";
 import { Button, DownloadIcon, RightIcon } from "../../ui/index.tsx";
 import { nameOf } from "../finder/Hit.tsx";
 import { tHistory } from "../i18n.ts";
+import { isSample } from "../sample.ts";
 import { saveTranscript } from "../save.ts";
 import { ContactButton } from "./ContactButton.tsx";
+import { MatchSteps, useMatches } from "./Matches.tsx";
 import { sum } from "./sum.ts";
 
 interface Read {
@@ -73,6 +75,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
   const { session, started, queue, service, state } = head;
   const all = sum(model.events.value);
   const name = nameOf(head, all.nick) || tHistory("finds.customer");
+  const steps = useMatches(model, asked.value["q"] ?? "");
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   return (
     <>
@@ -85,6 +88,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
         </h2>
         <ChannelBadge channel={head.channel} />
         <span class="soft cut grow">{[place, day(started), time(started)].join(", ")}</span>
+        {isSample(model.events.value) && <span class="chip sample">{tHistory("sample")}</span>}
         {hasLevel3() && isSupervisor.value && <ContactButton head={head} name={name} />}
         <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
           {(["json", "xml"] as const).map((kind) => (
@@ -103,7 +107,8 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
           </Button>
         </p>
       )}
-      <StaffTimeline model={model} />
+      <MatchSteps steps={steps} />
+      <StaffTimeline model={model} reveal={steps.seq} />
     </>
   );
 }

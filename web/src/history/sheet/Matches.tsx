@@ -1,0 +1,53 @@
+/** Highlights the matches of the search in a transcript, and steps through the messages that have any. */
+
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { ConversationModel } from "../../conversation/index.ts";
+import { callStaff } from "../../staff/index.ts";
+import { useResource } from "../../staff/requests.ts";
+import { Button, DownIcon } from "../../ui/index.tsx";
+import { tHistory } from "../i18n.ts";
+import { useHighlights } from "./highlight.ts";
+
+/** Events that the timeline shows with their text. Userdata and contact attributes can match too. */
+const SHOWN = ["message", "note", "notice"];
+
+export interface Steps {
+  count: number;
+  index: number;
+  /** The event of the current match. */
+  seq: number | undefined;
+  move: (by: number) => void;
+}
+
+export function useMatches(model: ConversationModel, q: string): Steps {
+  const { session } = model;
+  const read = async () => (q ? callStaff("GET /v1/records/{session}/matches", { path: { session }, query: { q } }) : null);
+  const { seqs: matching = [], words = [] } = useResource(read, `${session} ${q}`).data.value ?? {};
+  const shown = new Set(model.events.value.filter(({ type }) => SHOWN.includes(type)).map(({ seq }) => seq));
+  const seqs = matching.filter((seq) => shown.has(seq));
+  const index = useSignal(0);
+  const seq = seqs[index.value];
+  useHighlights(["header h2", ".figures dd", ...seqs.map((one) => `[data-seq="${one}"]`)].join(), words);
+  useEffect(() => {
+    index.value = 0;
+  }, [q]);
+  useEffect(() => {
+    const row = document.querySelector(`.sheet [data-seq="${seq}"]`);
+    row?.setAttribute("aria-current", "true");
+    return () => row?.removeAttribute("aria-current");
+  }, [seq]);
+  const move = (by: number) => (index.value = (index.value + by + seqs.length) % seqs.length);
+  return { count: seqs.length, index: index.value, seq, move };
+}
+
+export function MatchSteps({ steps: { count, index, move } }: { steps: Steps }) {
+  if (count === 0) return null;
+  return (
+    <div class="match-steps">
+      <span role="status">{tHistory("match.position", { index: index + 1, count })}</span>
+      <Button bare small class="previous" icon={DownIcon} iconLabel={tHistory("match.previous")} disabled={count < 2} onClick={() => move(-1)} />
+      <Button bare small icon={DownIcon} iconLabel={tHistory("match.next")} disabled={count < 2} onClick={() => move(1)} />
+    </div>
+  );
+}
