@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use holdfast_core::center::flow::steps::{Step, StepAction};
 use holdfast_core::center::{Center, Hours, Queue, Service, Survey};
 use holdfast_core::types::{AgentId, Time};
 
@@ -81,14 +82,25 @@ impl<'a> Settings<'a> {
         if codes.is_some_and(|codes| codes.iter().any(|known| known == code)) { code } else { OTHER }
     }
 
-    /// A bot chooses its result freely, so only common results and the step's branches keep their names.
-    pub fn result_label(&self, (flow, step): (&str, &str), result: &'a str) -> &'a str {
-        let step = self.versions.find(|center| {
+    fn step(&self, (flow, step): (&str, &str)) -> Option<&'a Step> {
+        self.versions.find(|center| {
             let flow = center.flows.get(flow)?;
             flow.steps.get(flow.find(step)?)
-        });
-        let is_known =
-            COMMON_RESULTS.contains(&result) || step.is_some_and(|step| step.on.contains_key(result));
-        if is_known { result } else { OTHER }
+        })
+    }
+
+    pub fn queue_of_step(&self, step: (&str, &str)) -> Option<&'a str> {
+        let StepAction::Queue(action) = &self.step(step)?.verb else { return None };
+        Some(&action.queue)
+    }
+
+    pub fn queue_of_service(&self) -> Option<&'a str> {
+        self.of_service(|service| Some(service.queue.as_str()))
+    }
+
+    /// A bot chooses its result freely, so only common results and the step's branches keep their names.
+    pub fn result_label(&self, step: (&str, &str), result: &'a str) -> &'a str {
+        let is_branch = || self.step(step).is_some_and(|step| step.on.contains_key(result));
+        if COMMON_RESULTS.contains(&result) || is_branch() { result } else { OTHER }
     }
 }

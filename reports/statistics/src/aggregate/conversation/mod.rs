@@ -174,9 +174,10 @@ impl<'a> Tracker<'a> {
             StepState::Done(result) => {
                 let Some(step) = self.step else { return };
                 self.count_bot_result(Some(self.settings.result_label(step, result)));
-                self.outcomes.needed_agent |= result == "full";
-                if result == "timeout" {
-                    self.interrupt_entry(EntryEnd::TimedOut);
+                match result.as_str() {
+                    "full" => self.outcomes.full_queue = self.settings.queue_of_step(step),
+                    "timeout" => self.interrupt_entry(EntryEnd::TimedOut),
+                    _ => {}
                 }
             }
         }

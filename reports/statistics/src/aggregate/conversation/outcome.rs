@@ -20,8 +20,10 @@ pub(super) struct Outcomes<'a> {
     pub disposition: Option<&'a str>,
     /// Whether the flow asked a question before the close.
     pub was_asked: bool,
-    /// Whether it found a queue full, or queued work after the close.
-    pub needed_agent: bool,
+    /// The last queue that a custom flow found full.
+    pub full_queue: Option<&'a str>,
+    /// Whether work was queued after the close.
+    pub has_follow_up: bool,
     /// The last value under the survey's key that staff did not write.
     answer: Option<&'a str>,
     missed_deadlines: BTreeSet<&'static str>,
@@ -82,7 +84,8 @@ impl<'a> Tracker<'a> {
 
     fn is_contained(&self) -> bool {
         self.exchange.wrote_to_bot
-            && !self.outcomes.needed_agent
+            && !self.outcomes.has_follow_up
+            && self.outcomes.full_queue.is_none()
             && self.waits.entries.is_empty()
             && self.engagements.last_agent.is_none()
     }
@@ -100,12 +103,21 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    /// What counts at the close, as of the latest event.
-    fn closing_figures(&self, closure: Closure, disposition: Option<&str>, score: Option<usize>) -> Vector {
+    /// Adds what counts at the close, as of the latest event.
+    fn count_close(
+        &mut self,
+        closure: Closure,
+        last: Cell<'a>,
+        disposition: Option<&str>,
+        score: Option<usize>,
+    ) {
+        if closure.outcome == Outcome::TurnedAway {
+            let queue = self.outcomes.full_queue.or_else(|| self.settings.queue_of_service());
+            self.ledger.at(closure.at, Cell { queue, ..last }).add(Measure::TurnedAway, 1);
+        }
         let mut vector = Vector::default();
         vector.add(Measure::Closed, 1);
         vector.add_labeled(Measure::CloseReasons, closure.reason(), 1);
-        vector.add(Measure::TurnedAway, u64::from(closure.outcome == Outcome::TurnedAway));
         self.settings.elapsed(self.started, closure.at).add_to(&mut vector, Measure::ResolutionTime);
         let has_no_response = !self.waits.entries.is_empty() && !self.exchange.has_answered_entry;
         vector.add(Measure::NoResponse, u64::from(has_no_response));
@@ -117,7 +129,7 @@ impl<'a> Tracker<'a> {
         if let Some(position) = score {
             add_score(&mut vector, self.settings.survey(), position);
         }
-        vector
+        self.ledger.at(closure.at, last).merge(&vector);
     }
 
     pub(super) fn finish(mut self) -> Tracked {
@@ -129,8 +141,7 @@ impl<'a> Tracker<'a> {
         let queue = if closed.is_some() { self.outcomes.queue } else { self.queue };
         let last = Cell { queue, agent: self.engagements.last_agent, bot: self.engagements.last_bot };
         if let Some(closure) = closed {
-            let figures = self.closing_figures(closure, disposition, score);
-            self.ledger.at(closure.at, last).merge(&figures);
+            self.count_close(closure, last, disposition, score);
         }
         let channel = init.channel.as_ref().map_or(WEB, |channel| channel.name.as_str());
         let fixed = Dimensions {

@@ -25,6 +25,19 @@ pub enum EntryEnd {
     FlowOut,
 }
 
+impl EntryEnd {
+    /// The name in the API.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Answered => "answered",
+            Self::Abandoned => "abandoned",
+            Self::TimedOut => "timed_out",
+            Self::FlowOut => "flow_out",
+        }
+    }
+}
+
 /// Why a conversation needs an agent again.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Requeue {
@@ -64,7 +77,7 @@ impl<'a> Tracker<'a> {
     pub(super) fn on_queued(&mut self, queue: &'a str) {
         self.queue = Some(queue);
         if self.closed.is_some() {
-            self.outcomes.needed_agent = true;
+            self.outcomes.has_follow_up = true;
             return;
         }
         let requeue = self.waits.requeue.take();

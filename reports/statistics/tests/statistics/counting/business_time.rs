@@ -1,0 +1,57 @@
+//! Durations within opening hours.
+
+use holdfast_reports::{Basis, Vector};
+
+use super::script::{Chat, center, expect, time};
+
+/// The figures of a customer who starts at `from` and is answered at `to`.
+fn waited(hours: &str, from: &str, to: &str) -> Vector {
+    let center =
+        center(&format!("async = true\nhours = 'own'\n[hours.own]\nzone = 'Europe/Berlin'\n{hours}"));
+    let seconds = time(to).since(time(from)) / 1000;
+    let script =
+        format!("0 customer starts Hi; {seconds} eve answers; {seconds} eve says; {seconds} eve concludes");
+    Chat::new(&center, time(from)).run(&script).figures().total()
+}
+
+#[test]
+fn a_weekend_and_a_holiday_do_not_count() {
+    let hours = "open = ['mon-fri 09:00-17:00']\nclosed = ['2026-03-09']";
+    let figures = waited(hours, "2026-03-06T16:59:50+01:00", "2026-03-10T09:00:15+01:00");
+    expect(
+        &figures,
+        Basis::Clock,
+        "answered_wait=316825 answered_in_time=0 wait_over_600s=1 wait_up_to_30s=0",
+    );
+    expect(
+        &figures,
+        Basis::Business,
+        "answered_wait=25 answered_in_time=1 wait_over_600s=0 wait_up_to_30s=1",
+    );
+    expect(&figures, Basis::Business, "answered=1 longest_wait=25 first_response=25 resolution=25");
+}
+
+#[test]
+fn opening_hours_follow_the_offset_of_each_date() {
+    let hours = "open = ['daily 09:00-17:00']";
+    // The office closes at 16:00 UTC on Saturday, and opens at 07:00 UTC on Sunday.
+    let spring = waited(hours, "2026-03-28T15:00:00Z", "2026-03-29T07:30:00Z");
+    expect(&spring, Basis::Business, "answered_wait=5400");
+    // It closes at 15:00 UTC, and opens at 08:00 UTC.
+    let autumn = waited(hours, "2026-10-24T14:00:00Z", "2026-10-25T08:30:00Z");
+    expect(&autumn, Basis::Business, "answered_wait=5400");
+}
+
+#[test]
+fn a_range_across_the_change_is_an_hour_shorter_or_longer() {
+    for (hours, in_spring, in_autumn) in [
+        ("open = ['sun 01:00-04:00']", 2, 4),
+        ("open = ['sun 00:00-24:00']", 23, 25),
+        ("open = ['sat 22:00-06:00', 'sun 05:00-07:00']", 8, 10),
+    ] {
+        let spring = waited(hours, "2026-03-28T12:00:00Z", "2026-03-30T12:00:00Z");
+        expect(&spring, Basis::Business, &format!("answered_wait={}", in_spring * 3600));
+        let autumn = waited(hours, "2026-10-24T12:00:00Z", "2026-10-26T12:00:00Z");
+        expect(&autumn, Basis::Business, &format!("answered_wait={}", in_autumn * 3600));
+    }
+}

@@ -1,0 +1,404 @@
+//! Runs the session's state machine from a script, and aggregates its events.
+//!
+//! A script is a list of `SECONDS WHO VERB ARGUMENT`, separated by semicolons. Time counts from the start, and
+//! timers fire as it passes. Agents' journals acknowledge at once.
+
+use std::collections::BTreeMap;
+
+use holdfast_core::center::{Center, Source, parse};
+use holdfast_core::masking::Masks;
+use holdfast_core::session::event::{
+    Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Consult, ConsultTarget,
+    Event, EventKind, Notice, Park, Pull, PullReservation, SessionInit, StartOnChannel, TagChange, TagScope,
+    Target,
+};
+use holdfast_core::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
+use holdfast_core::session::{DecisionContext, Effect, Presence, Queues, Refusal, Session};
+use holdfast_core::types::{
+    AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Role, Seq, SessionId, Terms,
+    Time,
+};
+use holdfast_reports::{Basis, Dimension, Measure, Vector};
+use holdfast_statistics::aggregate::{Aggregate, ConversationSummary, Summary, Versions, conversation};
+
+pub const ID: SessionId = SessionId([7; 16]);
+const CUSTOMER: PartyId = PartyId(1);
+
+/// Monday, 2 March 2026, at 10:00 UTC.
+pub const START: Time = Time(1_772_445_600_000);
+
+const BASE: &str = r#"
+[unit.main]
+title = "Main"
+reasons = ["lunch"]
+
+[hours.office]
+zone = "Europe/Berlin"
+open = ["mon-fri 09:00-17:00"]
+
+[queue.support]
+unit = "main"
+pull = true
+
+[queue.billing]
+unit = "main"
+service_level = "10s"
+short_abandon = "2s"
+
+[bot.robin]
+url = "https://bot.example/turn"
+secret = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3"
+
+[tag.vip]
+[tag.refund]
+"#;
+
+/// The configuration with more keys for the service `chat`, which may be followed by more tables.
+pub fn center(service: &str) -> Center {
+    let accounts = [("eve", "agent"), ("adam", "agent"), ("sam", "agent', 'supervisor"), ("max", "bot")];
+    let accounts = accounts.map(|(name, role)| {
+        format!(
+            "[agent.{name}]\nnick = '{name}'\nunits = ['main']\nroles = ['{role}']\nqueues = ['support']\n\
+             password_hash = '$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaA'\n"
+        )
+    });
+    let text =
+        format!("{BASE}{}[service.chat]\nunit = 'main'\nqueue = 'support'\n{service}", accounts.concat());
+    let center = parse(&[Source { name: "center.toml", text: &text }]).unwrap();
+    Center { level: 3, version: 1, ..center }
+}
+
+pub fn time(text: &str) -> Time {
+    Time(text.parse::<jiff::Timestamp>().unwrap().as_millisecond().try_into().unwrap())
+}
+
+/// Runs a script in a service with these keys.
+#[track_caller]
+pub fn play(service: &str, script: &str) -> Figures {
+    Chat::new(&center(service), START).run(script).figures()
+}
+
+/// The number of other customers in each queue.
+#[derive(Debug)]
+pub struct Backlog(pub u32);
+
+impl Queues for Backlog {
+    fn queue(&self, _: &str) -> (u32, bool) {
+        (self.0, true)
+    }
+}
+
+pub struct Chat<'a> {
+    center: &'a Center,
+    pub init: SessionInit,
+    pub backlog: Backlog,
+    pub session: Session,
+    pub events: Vec<Event>,
+    presence: Presence,
+    masks: Masks,
+    start: Time,
+    now: Time,
+    requests: u64,
+    /// The flow's bot, and the event that it answers next.
+    bot_turn: (PartyId, Seq),
+}
+
+impl<'a> Chat<'a> {
+    pub fn new(center: &'a Center, start: Time) -> Self {
+        Self {
+            center,
+            init: SessionInit {
+                service: "chat".into(),
+                unit: "main".into(),
+                config: 1,
+                contact: BTreeMap::new(),
+                identity: None,
+                creator: Actor::System,
+                data: BTreeMap::new(),
+                reopened: None,
+                channel: None,
+            },
+            backlog: Backlog(0),
+            session: Session::new(ID),
+            events: Vec::new(),
+            presence: Presence::opened(start),
+            masks: center.masks_of(&center.services["chat"]),
+            start,
+            now: start,
+            requests: 0,
+            bot_turn: (PartyId(0), Seq(0)),
+        }
+    }
+
+    #[track_caller]
+    pub fn run(&mut self, script: &str) -> &mut Self {
+        for line in script.split(';').map(str::trim).filter(|line| !line.is_empty()) {
+            if let Err(refusal) = self.line(line) {
+                panic!("`{line}` was rejected: {refusal}");
+            }
+        }
+        self
+    }
+
+    pub fn figures(&self) -> Figures {
+        self.figures_with(self.center)
+    }
+
+    /// The figures while another configuration is active.
+    pub fn figures_with(&self, current: &Center) -> Figures {
+        Figures(conversation(ID, &self.events, Versions { created: self.center, current }).unwrap())
+    }
+
+    pub fn line(&mut self, line: &str) -> Result<(), Refusal> {
+        let mut words = line.splitn(4, ' ');
+        let [seconds, who, verb, argument] = [(); 4].map(|()| words.next().unwrap_or_default());
+        self.pass(self.start.plus((seconds.parse::<f64>().unwrap() * 1000.0).round() as u64));
+        let (agent, deadline) = (AgentId(who.into()), self.now.plus(30_000));
+        match verb {
+            "" => {}
+            "disconnects" => self.presence.gone(self.session.party_of(&agent).unwrap_or(CUSTOMER), self.now),
+            "reconnects" => self.presence.connected(CUSTOMER, self.now),
+            "offered" => {
+                let queue = Some(argument).filter(|queue| !queue.is_empty()).or(self.session.queue());
+                let (queue, terms) = (queue.unwrap_or_default().to_owned(), Terms::default());
+                let reservation = self.fresh_reservation();
+                self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
+            }
+            "answers" => {
+                self.line(&format!("{seconds} {who} offered {argument}"))?;
+                self.line(&format!("{seconds} {who} accepts"))?;
+            }
+            "helps" => {
+                let consult = self.session.consults().last().ok_or(Refusal::NoConsult)?.seq;
+                let (queue, terms) = ("support".to_owned(), Terms::new(0, Purpose::Consult(consult)));
+                let reservation = self.fresh_reservation();
+                self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
+                self.request(who, Act::Accept { reservation })?;
+            }
+            _ => self.request(who, self.act(who, verb, argument))?,
+        }
+        Ok(())
+    }
+
+    fn act(&self, who: &str, verb: &str, argument: &str) -> Act {
+        let (text, named) = (argument.to_owned(), AgentId(argument.into()));
+        let given = Some(text.clone()).filter(|text| !text.is_empty());
+        let reservation = self.session.offered().map_or(ReservationId(0), |(_, reservation, _)| reservation);
+        let consult = |mode| {
+            Act::Consult(Consult {
+                target: ConsultTarget::Agent(named.clone()),
+                mode,
+                note: None,
+                checked: true,
+            })
+        };
+        let join = |audience| {
+            let (role, agent) = (Role::Supervisor, Some(AgentId(who.into())));
+            Act::Join { role, nick: who.into(), agent, audience, holder: None }
+        };
+        let (party, seq) = self.bot_turn;
+        match verb {
+            "starts" => {
+                Act::Create { birth: self.init.clone().into(), customer: Some("Cleo".into()), text: given }
+            }
+            "texts" | "reaches" => self.channel_act(verb, text),
+            "says" => Act::say(given.unwrap_or("Hello".into()), Audience::All),
+            "whispers" => Act::say("Look at this", Audience::Staff),
+            "shares" => {
+                let (file, name, mime) = ("f1".into(), "bill.pdf".into(), "application/pdf".into());
+                let notice = Notice::File { file, name, bytes: 9, mime, meta: None };
+                Act::Notice { notice, audience: Audience::All }
+            }
+            "rates" => Act::Data { set: [("customer.stars".into(), text)].into(), remove: Vec::new() },
+            "leaves" => {
+                Act::Leave { then: if given.is_some() { AfterLeave::Close } else { AfterLeave::Keep } }
+            }
+            "removes" => Act::Remove { party: CUSTOMER },
+            "closes" => Act::Close,
+            "accepts" => Act::Accept { reservation },
+            "declines" => Act::Decline { reservation },
+            "concludes" => Act::Conclude { disposition: given, note: None },
+            "transfers" => Act::Transfer { target: Target::Queue(text) },
+            "hands" => Act::Transfer { target: Target::Agent(named) },
+            "sends" => Act::Transfer { target: Target::Step { step: text, returns: false } },
+            "pulls" => Act::Pull(Pull { from: given.map(AgentId), ..Pull::default() }),
+            "consults" => consult(ConsultMode::Consult),
+            "confers" => consult(ConsultMode::Conference),
+            "joins" => join(Audience::All),
+            "monitors" => join(Audience::Supervisors),
+            "parks" => Act::Park(Park::default()),
+            "tags" => {
+                Act::Tags(TagChange { of: TagScope::Conversation, add: vec![text], remove: Vec::new() })
+            }
+            "replies" => Act::Turn { party, seq, done: given, acts: vec![BotAct::Say("Beep".into())] },
+            _ => panic!("unknown verb `{verb}`"),
+        }
+    }
+
+    /// A customer's message on the channel `partner`, or an agent's first one.
+    fn channel_act(&self, verb: &str, text: String) -> Act {
+        let (name, address) = ("partner".to_owned(), "4711".to_owned());
+        let origin = ChannelOrigin { name, address: address.clone(), ..ChannelOrigin::default() };
+        let birth = Box::new(SessionInit { channel: Some(origin.into()), ..self.init.clone() });
+        if verb == "reaches" {
+            let start = StartOnChannel { birth, nick: "Cleo".into(), text, rich: None, reservation: None };
+            return Act::StartOnChannel(start.into());
+        }
+        let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
+        let (provider_id, birth) = (format!("p{}", self.requests), Some(birth));
+        let event = ChannelEvent { address, provider_id, birth, ..ChannelEvent::new("partner", kind) };
+        Act::ReceiveChannelEvent(event.into())
+    }
+
+    fn fresh_reservation(&self) -> ReservationId {
+        ReservationId(u128::from(self.session.seq().0) + 1)
+    }
+
+    /// Sends an act, and again with a reservation if it needs capacity.
+    fn request(&mut self, who: &str, act: Act) -> Result<(), Refusal> {
+        self.requests += 1;
+        let by = match who {
+            "customer" => Actor::Party(CUSTOMER),
+            "robin" | "phone" => Actor::System,
+            agent => Actor::Staff(AgentId(agent.into())),
+        };
+        let request = ActRequest { by, id: MessageId(format!("m{}", self.requests)), after: None, act };
+        match self.feed(&Input::Request(request.clone())) {
+            Err(Refusal::NeedsCapacity(_)) => {
+                let reserved =
+                    PullReservation { id: self.fresh_reservation(), deadline: self.now.plus(1_000) };
+                let act = request.act.with_capacity(Some(reserved));
+                self.feed(&Input::Request(ActRequest { act, ..request }))
+            }
+            result => result,
+        }
+    }
+
+    fn rules<'m>(&self, masks: &'m Masks, backlog: &'m Backlog) -> DecisionContext<'m>
+    where
+        'a: 'm,
+    {
+        let (center, service) = (self.center, &self.center.services["chat"]);
+        DecisionContext {
+            service,
+            queue: &center.queues["support"],
+            open: service.hours.as_ref().is_none_or(|name| center.hours[name].is_open(self.now)),
+            closed_at: Time(0),
+            staffed: true,
+            waiting: backlog.0,
+            center,
+            queues: backlog,
+            masks,
+        }
+    }
+
+    fn pass(&mut self, until: Time) {
+        while let Some(at) = self.session.next_wake(&self.presence, &self.rules(&self.masks, &self.backlog)) {
+            if at > until {
+                break;
+            }
+            let before = self.session.seq();
+            self.now = self.now.max(at);
+            self.feed(&Input::Clock).unwrap();
+            assert!(self.session.seq() > before, "a timer caused no event");
+        }
+        self.now = self.now.max(until);
+        // The opening hours may have ended.
+        self.feed(&Input::Clock).unwrap();
+    }
+
+    fn feed(&mut self, input: &Input) -> Result<(), Refusal> {
+        let rules = self.rules(&self.masks, &self.backlog);
+        for draft in self.session.decide(&mut self.presence, input, &rules, self.now)?.drafts {
+            let event = draft.at(self.session.seq().next(), self.now);
+            self.session.apply(&event);
+            match &event.what {
+                EventKind::Joined(party) if party.role == Role::Bot && party.agent.is_none() => {
+                    self.bot_turn = (party.id, event.seq);
+                }
+                EventKind::Joined(party) => self.presence.connected(party.id, self.now),
+                EventKind::Message { .. } if event.by == Actor::Party(CUSTOMER) => {
+                    self.bot_turn.1 = event.seq
+                }
+                _ => {}
+            }
+            self.events.push(event);
+        }
+        let acknowledgement = self.session.effects().into_iter().find_map(|effect| match effect.what {
+            Effect::Reservation { reservation, errand, .. } => Some(FromAgent::Done { reservation, errand }),
+            _ => None,
+        });
+        acknowledgement.map_or(Ok(()), |done| self.feed(&Input::Agent(done)))
+    }
+}
+
+/// An aggregate, with ways to check it.
+pub struct Figures(pub Aggregate);
+
+impl Figures {
+    pub fn summary(&self) -> &ConversationSummary {
+        let Summary::Conversation(summary) = &self.0.summary else { panic!("not a conversation") };
+        summary
+    }
+
+    pub fn outcome(&self) -> &'static str {
+        self.summary().closed.unwrap().outcome.name()
+    }
+
+    /// What a report shows for one value of a dimension.
+    pub fn of(&self, dimension: Dimension, value: &str) -> Vector {
+        let mut sum = Vector::default();
+        for (dimensions, vector) in self.0.intervals.values().flat_map(|row| row.cells()) {
+            let has_value = dimensions.values(dimension).iter().any(|own| own == value);
+            if has_value && dimensions.is_conversation_total() == dimension.is_multivalued() {
+                sum.merge(vector);
+            }
+        }
+        sum
+    }
+
+    pub fn total(&self) -> Vector {
+        self.of(Dimension::Unit, "main")
+    }
+
+    #[track_caller]
+    pub fn expect(&self, expected: &str) -> &Self {
+        self.expect_of(Dimension::Unit, "main", expected)
+    }
+
+    #[track_caller]
+    pub fn expect_of(&self, dimension: Dimension, value: &str, expected: &str) -> &Self {
+        expect(&self.of(dimension, value), Basis::Clock, expected);
+        self
+    }
+
+    /// Each engagement as `kind name chat+wrap-up result`, in seconds.
+    pub fn engagements(&self) -> Vec<String> {
+        let lines = self.summary().engagements.iter().map(|it| {
+            let (chat, wrap_up) = (it.chat_time / 1000, it.wrap_up_time / 1000);
+            format!("{} {} {chat}+{wrap_up} {}", it.kind.name(), it.name, it.result.as_deref().unwrap_or("-"))
+        });
+        lines.collect()
+    }
+}
+
+/// Checks a list of `measure=value` and `measure.label=value`. Durations omit `_ms`, and are in seconds.
+#[track_caller]
+pub fn expect(vector: &Vector, basis: Basis, expected: &str) {
+    let actual = |item: &str| {
+        let key = item.split_once('=').unwrap().0;
+        let (name, label) = key.split_once('.').map_or((key, None), |(name, label)| (name, Some(label)));
+        let is_it = |measure: &&Measure| measure.name().trim_end_matches("_ms") == name;
+        let measure = *Measure::ALL.iter().find(is_it).unwrap_or_else(|| panic!("unknown measure `{name}`"));
+        let value = match label {
+            Some(label) => {
+                vector.labeled(measure).find(|(own, _)| *own == label).map_or(0, |(_, value)| value)
+            }
+            None => vector.get(measure, basis),
+        };
+        format!("{key}={}", value as f64 / if measure.name() == name { 1.0 } else { 1000.0 })
+    };
+    let expected: Vec<&str> = expected.split_whitespace().collect();
+    let actual: Vec<String> = expected.iter().map(|item| actual(item)).collect();
+    assert_eq!(actual.join(" "), expected.join(" "));
+}
