@@ -11,6 +11,7 @@ pub mod machine;
 mod pace;
 mod parked;
 pub mod report;
+mod reports;
 mod sends;
 pub mod server;
 mod sockets;
@@ -37,6 +38,7 @@ Examples:
   cargo xtask bench parked --count 100000
   cargo xtask bench inbound --rate 1000
   cargo xtask bench dead-webhook --count 100000
+  cargo xtask bench reports --conversations 500000    # --again reuses the store
   cargo xtask bench long --count 50 --events 100000
   cargo xtask bench floor --rounds 5
   cargo xtask bench pace --minutes 10 --sessions 2000"
@@ -67,6 +69,8 @@ enum What {
     Inbound(webhooks::InboundArgs),
     /// Memory that an unreachable event webhook adds to 100,000 dormant conversations
     DeadWebhook(webhooks::DeadArgs),
+    /// Backfill, indexing, search and reports over a year of generated conversations
+    Reports(reports::Args),
     /// Open time and memory of sessions with 100,000 events
     Long(long::Args),
     /// Sends on Cassandra, compared with a baseline server that does one prepared insert per send
@@ -91,6 +95,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Parked(args) => parked::run(args),
         What::Inbound(args) => webhooks::inbound(args),
         What::DeadWebhook(args) => webhooks::dead(args),
+        What::Reports(args) => reports::run(args),
         What::Long(args) => long::run(args),
         What::Floor(args) => floor::run(args),
         What::Pace(args) => pace::run(args),

@@ -2,6 +2,7 @@
 
 pub mod http;
 
+use std::ffi::OsStr;
 use std::fmt::Write as _;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -95,6 +96,17 @@ impl Server {
         if fresh && data.exists() {
             std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
         }
+        Self::launch(data, &["--center".as_ref(), center.file.as_os_str()], settings, PATIENCE, || {})
+    }
+
+    /// Starts a node with further arguments, and calls `waiting` repeatedly until it is ready.
+    pub fn launch(
+        data: &Path,
+        arguments: &[&OsStr],
+        settings: &[(&str, &str)],
+        patience: Duration,
+        mut waiting: impl FnMut(),
+    ) -> anyhow::Result<Self> {
         let [public, staff, ops, peer] = node::free()?;
         let log = std::fs::File::create(data.with_extension("log")).context("cannot write the node's log")?;
         let mut command = Command::new("sh");
@@ -102,7 +114,7 @@ impl Server {
         command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(holdfast());
         command.args(["serve", "--log-level", "warn", "--public", &public.to_string()]);
         command.args(["--staff", &staff.to_string(), "--ops", &ops.to_string(), "--peer", &peer.to_string()]);
-        command.arg("--data").arg(data).arg("--center").arg(&center.file);
+        command.arg("--data").arg(data).args(arguments);
         // Where files are few, the listeners share them by these numbers.
         command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
         command.env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "40000").envs(settings.iter().copied());
@@ -114,7 +126,8 @@ impl Server {
             if let Some(status) = server.process.try_wait()? {
                 bail!("the node exited ({status}); see {}", data.with_extension("log").display());
             }
-            anyhow::ensure!(began.elapsed() < PATIENCE, "the node is not ready after {PATIENCE:?}");
+            anyhow::ensure!(began.elapsed() < patience, "the node is not ready after {patience:?}");
+            waiting();
             pause(Duration::from_millis(5));
         }
         server.started_in = began.elapsed();

@@ -1,0 +1,120 @@
+//! The searches and reports that are timed, from sending each request to reading its whole response.
+
+use anyhow::{Context as _, ensure};
+use serde_json::Value;
+
+use super::{Node, YEAR};
+use crate::bench::machine::now;
+use crate::bench::report::{Bound, Report, median};
+use crate::bench::server::http::Client;
+
+/// Searches by kind, as query strings. The generator's phrases make each of them find something.
+const SEARCHES: [(&str, &[&str]); 4] = [
+    (
+        "words",
+        &[
+            "q=order",
+            "q=the",
+            "q=refund",
+            "q=warranty",
+            "q=Bestellung",
+            "q=Okafor",
+            "q=courier%20depot",
+            "q=password%20reset%20email",
+            "q=%E6%B3%A8%E6%96%87",
+        ],
+    ),
+    ("prefixes", &["q=re*", "q=th*", "q=refun*", "q=deliver*", "q=bestell*", "q=parc*%20courier", "q=12*"]),
+    (
+        "phrases",
+        &[
+            "q=%22order%20number%22",
+            "q=%22thank%20you%20for%22",
+            "q=%22espresso%20machine%22",
+            "q=%22is%20there%20anything%20else%20I%20can%20help%22",
+            "q=%22return%20label%22%20refund",
+            "q=%22vielen%20Dank%22",
+        ],
+    ),
+    (
+        "filters",
+        &[
+            "q=order&queue=billing",
+            "q=parcel&agent=carla",
+            "q=refund&disposition=refunded",
+            "q=order&tag=complaint",
+            "q=order&from=2025-03-01&to=2025-03-31&zone=Europe/Berlin",
+            "q=the&service=shop&state=closed",
+            "channel=whatsapp",
+            "q=deliver*&channel=web&missed_deadline=none",
+        ],
+    ),
+];
+
+const CHART: &str = "offered,answered,abandoned,timed_out,service_level,asa,abandon_rate,aht,csat";
+
+/// Reports over the whole year: a name, a selection, and metrics like those of the report page.
+const REPORTS: [(&str, &str, &str); 4] = [
+    ("overview chart", "step=day", CHART),
+    ("heat map", "step=weekday_hour", "offered,service_level,asa,abandoned"),
+    ("one queue's chart", "queue=support&step=day", CHART),
+    (
+        "agents table",
+        "of=agent",
+        "handled,aht,wrap_up_time,agent_first_response_time,response_time,acceptance_rate,transfer_rate,csat,\
+         signed_in_time,busy_time,available_time,occupancy,concurrency,not_ready_reasons,dispositions",
+    ),
+];
+
+/// The milliseconds that a request takes. Its response must have entries under `list`.
+fn time(node: &Node, client: &mut Client, path: &str, list: &str) -> anyhow::Result<f64> {
+    let began = now();
+    let response = client.ask("GET", path, (Some(&node.token), None))?;
+    let millis = began.elapsed().as_secs_f64() * 1e3;
+    ensure!(response.status == 200, "GET {path}: {} {}", response.status, response.body);
+    let body: Value = serde_json::from_str(&response.body)?;
+    ensure!(body[list].as_array().is_some_and(|entries| !entries.is_empty()), "GET {path} has no {list}");
+    Ok(millis)
+}
+
+/// The nearest-rank percentile.
+fn percentile(times: &mut [f64], percent: usize) -> anyhow::Result<f64> {
+    times.sort_unstable_by(f64::total_cmp);
+    let rank = (times.len() * percent).div_ceil(100);
+    times.get(rank.saturating_sub(1)).copied().context("no request was timed")
+}
+
+pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
+    eprintln!("--- searching");
+    let (mut client, mut all) = (Client::connect(node.server.staff)?, Vec::new());
+    for (kind, queries) in SEARCHES {
+        let mut times = Vec::new();
+        for query in (0..rounds).flat_map(|_| queries) {
+            times.push(time(node, &mut client, &format!("/v1/records?{query}"), "records")?);
+        }
+        for (position, query) in queries.iter().enumerate() {
+            let own: Vec<f64> = times.iter().copied().skip(position).step_by(queries.len()).collect();
+            report.figure(query.replace("%20", " ").replace("%22", "\""), median(&own), "ms");
+        }
+        report.figure(format!("search, {kind}, p95"), percentile(&mut times, 95)?, "ms");
+        all.extend(times);
+    }
+    report.headline("search, median", median(&all), "ms");
+    report.bounded("search, p95", percentile(&mut all, 95)?, ("ms", Bound::Most(100.0)));
+    report.figure("search, maximum", percentile(&mut all, 100)?, "ms");
+    Ok(())
+}
+
+pub(super) fn reports(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
+    eprintln!("--- requesting reports");
+    let mut client = Client::connect(node.server.staff)?;
+    for (name, selection, metrics) in REPORTS {
+        let path = format!("/v1/statistics?{YEAR}&{selection}&metrics={metrics}");
+        let times = (0..rounds).map(|_| time(node, &mut client, &path, "rows"));
+        let mut times = times.collect::<anyhow::Result<Vec<f64>>>()?;
+        report.figure(format!("a year's {name}, median"), median(&times), "ms");
+        let slowest = percentile(&mut times, 100)?;
+        report.bounded(format!("a year's {name}, slowest"), slowest, ("ms", Bound::Most(500.0)));
+    }
+    Ok(())
+}
