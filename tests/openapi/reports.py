@@ -10,6 +10,7 @@ def tour(documents):
         public, staff = listeners["public"], listeners["staff"]
         created = public.request("POST /v1/sessions", status=201, json={"service": "support"}).json()
         public.request(f"POST /v1/sessions/{created['session']}/leave", created["token"], json={"then": "close"})
+        staff.request(f"GET /v1/records/{created['session']}/statistics", KEY)
         today, day = datetime.date.today(), datetime.timedelta(days=2)
         period = f"from={today - day}&to={today + day}"
 

@@ -6,6 +6,7 @@ mod first_release;
 mod lists;
 mod record;
 mod reports;
+mod statistics;
 mod story;
 
 use std::path::Path;

@@ -371,7 +371,7 @@ async fn transcript(
 }
 
 /// The record and the identity for reading it. A caller without access gets `no_session`, as for an unknown id.
-async fn authorize(
+pub(super) async fn authorize(
     shared: &ApiState,
     router: &dyn StaffRouter,
     params: &Params,

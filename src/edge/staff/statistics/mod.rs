@@ -4,6 +4,7 @@ mod catalog;
 mod conversations;
 pub(super) mod limiter;
 mod params;
+mod record;
 mod report;
 pub mod today;
 
@@ -21,7 +22,7 @@ use crate::store::rows::ReadError;
 const CONCURRENT_REPORTS: usize = 4;
 
 pub(super) fn routes() -> Routes {
-    report::routes().merge(catalog::routes()).merge(conversations::routes())
+    report::routes().merge(catalog::routes()).merge(conversations::routes()).merge(record::routes())
 }
 
 /// What the report routes of one node share.

@@ -1,0 +1,40 @@
+//! The statistics of conversations that earlier releases stored.
+
+use serde_json::json;
+
+use super::story::{kept, plan, releases};
+use super::unpack;
+use crate::support::Agent;
+use crate::support::node::KEY;
+
+#[tokio::test]
+async fn conversations_of_earlier_releases_have_statistics_after_the_raise() {
+    for folder in releases() {
+        let (plan, names) = (plan(&folder), kept(&folder));
+        unpack(&folder, &plan.data());
+        let node = plan.start().await;
+        let staff = Agent::with_token(&node, KEY);
+        let statistics = |name: &str| {
+            let session = names[name].as_str().expect("a session");
+            staff.ask("GET", &format!("/v1/records/{session}/statistics")).send()
+        };
+        assert_eq!(statistics("talks").await.code(), "level_too_low");
+        let active = node.admin("GET", "/v1/config").send().await;
+        let raised = format!("{}\n[reports]\n", active.text);
+        node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
+
+        // Ben has replied once, and has also written to his colleagues.
+        let talks = statistics("talks").await.good();
+        let ben = &talks["engagements"][0];
+        assert_eq!(json!([ben["name"], ben["messages"], ben["responses"]]), json!(["ben", 2, 1]), "{talks}");
+        assert_eq!(talks["queue_entries"][0]["result"], "answered");
+        assert_eq!(talks["metrics"]["customer_messages"], 2);
+        // The customer closed this one before he had written.
+        let files = statistics("files").await.good();
+        let figures =
+            json!([files["outcome"], files["metrics"]["answered"], files["metrics"]["no_response"]]);
+        assert_eq!(figures, json!(["handled", 1, 1]), "{files}");
+        let waits = statistics("waits").await.good();
+        assert_eq!(json!([waits["metrics"]["offered"], waits["metrics"]["answered"]]), json!([1, null]));
+    }
+}
