@@ -1,6 +1,6 @@
-import { In as e, Qn as t, Sn as n, Un as r, Wn as i, Xt as a, Z as o, er as s, in as c, m as l, n as u, tn as d, yn as f } from "./shared.js";
+import { An as e, E as t, Jt as n, Mt as r, On as i, Zt as a, bn as o, d as s, dn as c, i as l, kt as u, wt as d, yn as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = i({
+var p = o({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -133,6 +133,16 @@ var p = i({
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
 	"wall.title": "Wallboard",
 	"wall.everything": "All units",
+	"today.title": "Today",
+	"today.offered": "Offered",
+	"today.answered": "Answered",
+	"today.abandoned": "Abandoned",
+	"today.level": "Service level",
+	"today.levelTarget": "Service level, target {target}",
+	"today.missed": "below target",
+	"today.asa": "Speed of answer",
+	"today.queueOffered": "Offered today",
+	"today.queueLevel": "Service level today",
 	"queues.estimate": "Est. wait",
 	"people.overdue": "Reply overdue",
 	"act.routing": "Why?",
@@ -183,7 +193,7 @@ var p = i({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => r(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => f(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -200,17 +210,17 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: c, nameOf: u }) {
-	let d = l(o).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = s(o).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = l([
+		let o = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = s([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
 			e.agent && u(e.agent)
 		].filter(Boolean).join(" "));
-		return f && p && (!n || c(e.service) === n) && d.every((e) => m.includes(e));
+		return f && p && (!n || l(e.service) === n) && d.every((e) => m.includes(e));
 	});
 }
 function _(e) {
@@ -240,8 +250,8 @@ var b = [
 	300,
 	600,
 	1800
-], x = new f("localStorage", "holdfast.watch."), S = s(x.get("limit") ?? 120), C = t(() => {
-	let e = Number(u.value.limit);
+], x = new n("localStorage", "holdfast.watch."), S = e(x.get("limit") ?? 120), C = i(() => {
+	let e = Number(l.value.limit);
 	return e > 0 ? e : S.value;
 });
 function w(e) {
@@ -253,13 +263,13 @@ function T(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((o.value - Date.parse(e)) / 1e3));
+	let n = Math.max(0, Math.floor((t.value - Date.parse(e)) / 1e3));
 	return {
-		seconds: t,
-		part: Math.min(1, t / C.value),
+		seconds: n,
+		part: Math.min(1, n / C.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(t, C.value)
+		}(n, C.value)
 	};
 }
 var E = 6e4;
@@ -279,63 +289,63 @@ function O(e, t, n) {
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
 var k = class {
-	constructor(e) {
-		n(this, "trend", s({})), n(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+	constructor(t) {
+		a(this, "trend", e({})), a(this, "store", void 0), this.store = t, this.trend.value = t.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: t, trend: n }) {
-	let { queues: r, agents: i, open: s, more: l } = t, u = r.reduce((e, t) => e + t.waiting, 0), d = r.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(d?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = r.map(({ queue: e }) => O(n, e, o.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return a("dl", {
+function A({ board: e, trend: n }) {
+	let { queues: i, agents: a, open: o, more: s } = e, l = i.reduce((e, t) => e + t.waiting, 0), u = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(u?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = i.map(({ queue: e }) => O(n, e, t.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return d("dl", {
 		class: "card tiles",
 		children: [
-			a(j, {
+			d(j, {
 				name: p("tile.line"),
-				value: String(u),
+				value: String(l),
 				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
 			}),
-			a(j, {
+			d(j, {
 				name: p("tile.longest"),
-				value: d ? e(f.seconds) : "–",
-				more: d ? p("tile.where", {
-					queue: c(d.queue),
-					time: e(C.value)
+				value: u ? c(f.seconds) : "–",
+				more: u ? p("tile.where", {
+					queue: r(u.queue),
+					time: c(C.value)
 				}) : p("tile.nobody"),
 				heat: f.heat
 			}),
-			a(j, {
+			d(j, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
-				heat: u > 0 && h.length === 0 ? "hot" : ""
+				heat: l > 0 && h.length === 0 ? "hot" : ""
 			}),
-			a(j, {
+			d(j, {
 				name: p("tile.open"),
-				value: String(s.length + l.open),
+				value: String(o.length + s.open),
 				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
 function j({ name: e, value: t, more: n, heat: r = "" }) {
-	return a("div", {
+	return d("div", {
 		class: `tile ${r}`,
 		children: [
-			a("dt", { children: e }),
-			a("dd", {
+			d("dt", { children: e }),
+			d("dd", {
 				class: "figure",
 				children: t
 			}),
-			a("dd", { children: n })
+			d("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
 function M(e, t) {
-	let n = d.value;
+	let n = u.value;
 	if (!t || !n) return e;
 	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
 	return {
@@ -343,7 +353,11 @@ function M(e, t) {
 		queues: e.queues.filter(({ queue: e }) => r.has(e)),
 		agents: e.agents.filter(({ agent: e }) => a.has(e)),
 		waiting: e.waiting.filter(o),
-		open: e.open.filter(o)
+		open: e.open.filter(o),
+		today: e.today && {
+			...e.today,
+			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
+		}
 	};
 }
 export { b as a, T as c, v as d, h as f, O as i, g as l, p as m, A as n, C as o, m as p, k as r, w as s, M as t, _ as u };

@@ -1,26 +1,27 @@
-import { $ as e, $t as t, A as n, Bn as r, Bt as i, C as a, Cn as o, E as s, En as c, Ft as l, G as u, Gn as d, H as f, Jn as p, Jt as m, Ln as h, Mt as g, N as _, Nt as v, On as y, Pn as ee, Qn as b, Rn as te, S as ne, U as re, Un as ie, V as ae, Vn as oe, W as se, Wn as ce, Xt as x, Z as S, _ as le, _t as ue, b as de, dt as et, en as tt, fn as C, ft as nt, gn as rt, gt as it, ht as w, ir as T, lr as at, lt as E, nn as ot, nr as st, nt as D, on as ct, or as O, pt as k, qt as lt, rr as ut, rt as A, sr as j, st as dt, tn as en, tr as tn, v as nn, w as rn, wt as an, x as on } from "./shared.js";
+import { A as e, At as t, B as n, Dt as r, E as i, Gt as a, H as o, I as s, Mn as c, Nn as l, On as u, Ot as d, P as f, Pn as p, Pt as m, Qt as h, R as g, Rn as ee, S as te, St as ne, U as re, Vn as ie, Vt as _, W as ae, Z as oe, _n as se, b as v, bn as ce, fn as y, h as le, hn as ue, jn as b, k as x, kt as S, ln as de, lt as et, mt as tt, ot as nt, pn as rt, rn as C, st as it, tn as at, wn as w, wt as T, x as E, xn as D, xt as ot, yn as st, z as ct, zn as O } from "./shared.js";
+import { A as k, D as A, E as lt, b as ut, d as dt, f as j, h as en, l as tn, o as nn, p as rn, s as an, u as M } from "./talk.js";
 // src/channels/Badge.tsx
-var sn = new Map([
-	["whatsapp", g],
-	["twilio", i],
-	["smpp", i],
-	["telegram", v],
-	["instagram", et]
+var on = new Map([
+	["whatsapp", nt],
+	["twilio", tt],
+	["smpp", tt],
+	["telegram", it],
+	["instagram", g]
 ]);
-function cn({ channel: e, ...n }) {
-	let r = e ? sn.get(t(e)?.kind) ?? E : m;
-	return x(r, { ...n });
+function sn({ channel: e, ...t }) {
+	let n = e ? on.get(r(e)?.kind) ?? s : ne;
+	return T(n, { ...t });
 }
-function ln({ channel: e, bare: t }) {
+function cn({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = tt(e);
-	return x("span", {
+	let n = d(e);
+	return T("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && x(cn, {
+		children: [!t && T(sn, {
 			channel: e,
 			size: "small"
-		}), x("span", {
+		}), T("span", {
 			class: "cut",
 			dir: "auto",
 			children: n
@@ -28,56 +29,56 @@ function ln({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var M = (e) => e.filter((e) => e?.trim()).join("\n");
-function N(t, n, r) {
-	let i = n?.items[0];
-	if (!n || !i) return null;
-	switch (n.type) {
+var N = (e) => e.filter((e) => e?.trim()).join("\n");
+function P(e, t, n) {
+	let r = t?.items[0];
+	if (!t || !r) return null;
+	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return un(n, r) ? null : {
+		case "time": return ln(t, n) ? null : {
 			kind: "menu",
-			text: M([e(t, n), P(n.items)])
+			text: N([k(e, t), dn(t.items)])
 		};
-		case "cards": return dn(n, r) ? null : {
+		case "cards": return un(t, n) ? null : {
 			kind: "cards",
-			text: er(e(t, n), n)
+			text: er(k(e, t), t)
 		};
-		case "link": return r.link && i.url ? null : F(t, i);
-		case "media": return i.file || tr(i.url) && r.files.length > 0 ? null : F(t, i);
-		case "form": return r.forms ? null : {
+		case "link": return n.link && r.url ? null : F(e, r);
+		case "media": return r.file || tr(r.url) && n.files.length > 0 ? null : F(e, r);
+		case "form": return n.forms ? null : {
 			kind: "form",
-			text: t
+			text: e
 		};
 	}
 }
-function un({ type: e, items: t, multiple: n }, r) {
+function ln({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function dn({ items: e }, { cards: t }) {
+function un({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function P(e, t = 1) {
-	return M(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function dn(e, t = 1) {
+	return N(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
 function er(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, M([
+		return n += a.length, N([
 			e,
 			t,
 			r,
 			...o,
-			P(a, n - a.length)
+			dn(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
 function F(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: M([e, ...[
+		text: N([e, ...[
 			t,
 			n,
 			r
@@ -186,7 +187,7 @@ var tr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, L = ce(I, { de: () => ie(() => import("./channels-de.js"), [], import.meta.url) });
+}, L = ce(I, { de: () => st(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
 function nr(e, t) {
 	if (!e) return null;
@@ -212,17 +213,17 @@ var z = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
 function or({ obstacle: e, onTemplate: t }) {
 	let n = e === "optedOut";
-	return x("div", {
+	return T("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			x(n ? lt : w, {}),
-			x("p", { children: n ? L("closed.optedOut") : x(j, { children: [
-				x("b", { children: L(`closed.${e}`) }),
+			T(n ? ot : o, {}),
+			T("p", { children: n ? L("closed.optedOut") : T(O, { children: [
+				T("b", { children: L(`closed.${e}`) }),
 				" ",
 				L(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!n && t && x(D, {
+			!n && t && T(x, {
 				small: !0,
 				onClick: t,
 				children: L("template.choose")
@@ -231,7 +232,7 @@ function or({ obstacle: e, onTemplate: t }) {
 	});
 }
 function sr({ channel: e, text: t, content: n }) {
-	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, c = s && function(e, t) {
+	let { window: r, quota: a, kind: o, capabilities: s } = e, c = r?.closes_at, l = c && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -243,41 +244,41 @@ function sr({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(s, S.value);
-	return x("p", {
+	}(c, i.value);
+	return T("p", {
 		class: "channel-status",
 		children: [
-			s && c && x("span", {
-				class: c.unit === "minutes" ? "running-out" : "",
-				title: h(s),
-				children: L(`window.${c.unit}`, { count: c.count })
+			c && l && T("span", {
+				class: l.unit === "minutes" ? "running-out" : "",
+				title: y(c),
+				children: L(`window.${l.unit}`, { count: l.count })
 			}),
-			i && x("span", {
-				class: i.left <= 1 ? "running-out" : "",
-				children: L("window.quota", i)
+			a && T("span", {
+				class: a.left <= 1 ? "running-out" : "",
+				children: L("window.quota", a)
 			}),
-			z(a) && x(B, { text: (o && N(t, n, o)?.text) ?? t })
+			z(o) && T(B, { text: (s && P(t, n, s)?.text) ?? t })
 		]
 	});
 }
 function B({ text: e }) {
 	if (!e.trim()) return null;
 	let { segments: t, forcesUcs2: n } = ar(e.trim());
-	return x(j, { children: [x("span", { children: L("sms.segments", { count: t }) }), n && x("span", { children: L("sms.ucs2", { character: d(function(e) {
+	return T(O, { children: [T("span", { children: L("sms.segments", { count: t }) }), n && T("span", { children: L("sms.ucs2", { character: D(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(n)) }) })] });
 }
 function cr({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let i = e && N(t, n, e);
-	return x(j, { children: [i && x("figure", {
+	let i = e && P(t, n, e);
+	return T(O, { children: [i && T("figure", {
 		class: "channel-preview",
-		children: [x("figcaption", { children: L(`fallback.${i.kind}`) }), x("p", {
+		children: [T("figcaption", { children: L(`fallback.${i.kind}`) }), T("p", {
 			dir: "auto",
 			tabIndex: 0,
 			children: i.text
 		})]
-	}), r && e?.files.length === 0 && x("p", {
+	}), r && e?.files.length === 0 && T("p", {
 		class: "channel-status",
 		children: L("fallback.file")
 	})] });
@@ -287,50 +288,50 @@ var V = /\{\{\s*(\d+)\s*\}\}/g, lr = (e) => Math.max(0, ...Array.from(e.matchAll
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function U({ templates: e }) {
-	let t = p(""), n = p({}), r = e.find((e) => e.key === t.value) ?? e[0];
-	if (!r) return null;
-	let i = (e) => `${r.key} ${e}`, a = r.values.map((e, t) => n.value[i(t)] ?? e);
-	return x(j, { children: [
-		x(A, {
+function U({ templates: t }) {
+	let n = w(""), r = w({}), i = t.find((e) => e.key === n.value) ?? t[0];
+	if (!i) return null;
+	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => r.value[a(t)] ?? e);
+	return T(O, { children: [
+		T(e, {
 			name: "template",
 			label: L("template.open"),
-			value: r.key,
-			choices: e.map((e) => ({
+			value: i.key,
+			choices: t.map((e) => ({
 				value: e.key,
-				label: `${y(e.key)} (${te(e.language.replace("_", "-"))})`
+				label: `${C(e.key)} (${rt(e.language.replace("_", "-"))})`
 			})),
-			onChange: ({ currentTarget: e }) => t.value = e.value
+			onChange: ({ currentTarget: e }) => n.value = e.value
 		}),
-		a.map((e, t) => x(A, {
+		o.map((t, n) => T(e, {
 			name: "value",
-			label: L("template.value", { number: t + 1 }),
-			value: e,
+			label: L("template.value", { number: n + 1 }),
+			value: t,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => n.value = {
-				...n.value,
-				[i(t)]: e.value
+			onInput: ({ currentTarget: e }) => r.value = {
+				...r.value,
+				[a(n)]: e.value
 			}
-		}, i(t))),
-		x("figure", {
+		}, a(n))),
+		T("figure", {
 			class: "channel-preview",
-			children: [x("figcaption", { children: L("template.preview") }), x("p", {
+			children: [T("figcaption", { children: L("template.preview") }), T("p", {
 				dir: "auto",
-				children: ur(r.text, a)
+				children: ur(i.text, o)
 			})]
 		})
 	] });
 }
 function dr({ templates: e, onSend: t, onClose: n }) {
-	return x(u, {
+	return T(A, {
 		title: L("template.title"),
 		action: L("template.send"),
 		onSubmit: (e) => {
 			t(H(e)), n();
 		},
 		onClose: n,
-		children: x(U, { templates: e })
+		children: T(U, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
@@ -342,50 +343,50 @@ var ei = [
 	365
 ], ti = 7;
 function ni({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, a = f(() => C("GET /v1/sessions/{session}/block", { path: i }), e, r), o = p(!1), { busy: s, error: c, run: l } = ae(), m = (e) => l(async () => {
+	let i = { session: e }, o = E(() => _("GET /v1/sessions/{session}/block", { path: i }), e, r), s = w(!1), { busy: c, error: l, run: u } = v(), d = (e) => u(async () => {
 		let t = await e();
-		a.cancel(), a.data.value = t, o.value = !1;
-	}), g = (e) => () => {
-		c.value = "", o.value = e;
-	}, _ = (e) => m(() => rt("PUT /v1/sessions/{session}/block", {
+		o.cancel(), o.data.value = t, s.value = !1;
+	}), p = (e) => () => {
+		l.value = "", s.value = e;
+	}, m = (e) => d(() => a("PUT /v1/sessions/{session}/block", {
 		path: i,
 		body: { for: `${e.get("days")}d` }
-	})), v = () => m(() => rt("DELETE /v1/sessions/{session}/block", { path: i }));
-	if (!a.data.value) return null;
-	let { until: y } = a.data.value;
-	return x(j, { children: [x("div", {
-		class: y ? "block-control blocked" : "block-control",
-		children: [y && x("span", {
+	})), h = () => d(() => a("DELETE /v1/sessions/{session}/block", { path: i }));
+	if (!o.data.value) return null;
+	let { until: g } = o.data.value;
+	return T(O, { children: [T("div", {
+		class: g ? "block-control blocked" : "block-control",
+		children: [g && T("span", {
 			class: "grow",
-			title: h(y),
-			children: L("block.until", { time: ee(y) })
-		}), x(D, {
+			title: y(g),
+			children: L("block.until", { time: de(g) })
+		}), T(x, {
 			small: !0,
-			...y ? {} : { icon: dt },
-			onClick: y ? v : g(!0),
-			children: L(y ? "block.lift" : "block.open")
+			...g ? {} : { icon: f },
+			onClick: g ? h : p(!0),
+			children: L(g ? "block.lift" : "block.open")
 		})]
-	}), o.value ? x(u, {
-		title: L("block.title", { name: d(t) }),
+	}), s.value ? T(A, {
+		title: L("block.title", { name: D(t) }),
 		action: L("block.open"),
-		disabled: s.value,
-		error: c.value,
-		onSubmit: _,
-		onClose: g(!1),
-		children: [x("p", { children: L(n ? "block.channel" : "block.web") }), x(ri, {})]
-	}) : x(se, { text: c.value })] });
+		disabled: c.value,
+		error: l.value,
+		onSubmit: m,
+		onClose: p(!1),
+		children: [T("p", { children: L(n ? "block.channel" : "block.web") }), T(ri, {})]
+	}) : T(lt, { text: l.value })] });
 }
 function ri() {
-	let e = p(String(ti));
-	return x(A, {
+	let t = w(String(ti));
+	return T(e, {
 		name: "days",
 		label: L("block.for"),
-		value: e.value,
+		value: t.value,
 		choices: ei.map((e) => ({
 			value: String(e),
 			label: L("block.days", { count: e })
 		})),
-		onChange: ({ currentTarget: t }) => e.value = t.value
+		onChange: ({ currentTarget: e }) => t.value = e.value
 	});
 }
 // src/channels/contact/recipient.ts
@@ -396,62 +397,62 @@ function K(e, t) {
 }
 var q = ({ kind: e }) => e === "whatsapp" || z(e), ii = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && K(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(q) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function ai({ recipient: e, onOpen: t }) {
-	return !ot() || G(en.value?.channels, e).length === 0 ? null : x(D, {
+function ai({ recipient: e, onOpen: n }) {
+	return !t() || G(S.value?.channels, e).length === 0 ? null : T(x, {
 		small: !0,
-		icon: E,
-		onClick: () => t(e),
+		icon: s,
+		onClick: () => n(e),
 		children: L("new.title")
 	});
 }
 function oi(e) {
-	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : re(e);
+	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : te(e);
 }
-function si({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: r, error: i, run: a } = ae(oi), o = G(en.value?.channels, e), s = p(""), l = p({}), d = p(e.name === "Customer" ? "" : e.name), f = p(""), m = T({
+function si({ recipient: t, onStarted: n, onClose: r }) {
+	let { busy: i, error: a, run: o } = v(oi), s = G(S.value?.channels, t), c = w(""), l = w({}), u = w(t.name === "Customer" ? "" : t.name), f = w(""), m = p({
 		body: "",
 		key: ""
-	}), h = o.find((e) => e.channel === s.value) ?? ii(o, e);
-	return h ? x(u, {
+	}), h = s.find((e) => e.channel === c.value) ?? ii(s, t);
+	return h ? T(A, {
 		title: L("new.title"),
 		action: L("new.send"),
-		disabled: r.value,
-		error: i.value,
+		disabled: i.value,
+		error: a.value,
 		onSubmit: async (e) => {
-			let r = e.has("template") ? H(e) : { text: f.value.trim() }, i = {
+			let t = e.has("template") ? H(e) : { text: f.value.trim() }, i = {
 				channel: h.channel,
 				to: String(e.get("to")),
-				nick: d.value.trim(),
-				...r
+				nick: u.value.trim(),
+				...t
 			};
 			m.current.body !== JSON.stringify(i) && (m.current = {
 				body: JSON.stringify(i),
-				key: c()
-			}), await a(async () => {
-				let { session: e } = await C("POST /v1/sessions", {
+				key: at()
+			}), await o(async () => {
+				let { session: e } = await _("POST /v1/sessions", {
 					header: { "Idempotency-Key": m.current.key },
 					body: i
 				});
-				n(), t(e);
+				r(), n(e);
 			});
 		},
-		onClose: n,
+		onClose: r,
 		children: [
-			x(A, {
+			T(e, {
 				label: L("new.channel"),
 				value: h.channel,
-				choices: o.map((e) => ({
+				choices: s.map((e) => ({
 					value: e.channel,
-					label: tt(e.channel)
+					label: d(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					s.value = e.value, i.value = "";
+					c.value = e.value, a.value = "";
 				}
 			}),
-			x(A, {
+			T(e, {
 				name: "to",
 				label: L(q(h) ? "new.phone" : "new.address"),
-				value: l.value[h.channel] ?? K(h, e),
+				value: l.value[h.channel] ?? K(h, t),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
@@ -460,16 +461,16 @@ function si({ recipient: e, onStarted: t, onClose: n }) {
 					[h.channel]: e.value
 				}
 			}),
-			x(A, {
+			T(e, {
 				label: L("new.name"),
 				hint: L("new.optional"),
-				value: d.value,
+				value: u.value,
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => d.value = e.value
+				onInput: ({ currentTarget: e }) => u.value = e.value
 			}),
-			x(li, {
+			T(li, {
 				channel: h,
-				name: d.value.trim(),
+				name: u.value.trim(),
 				text: f.value,
 				onText: (e) => f.value = e
 			}, h.channel)
@@ -483,44 +484,44 @@ var ci = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function li({ channel: e, name: t, text: n, onText: r }) {
-	let i = e.templates.length > 0, a = p(i && e.has_window);
-	return x(j, { children: [i && x("fieldset", {
+function li({ channel: t, name: n, text: r, onText: i }) {
+	let a = t.templates.length > 0, o = w(a && t.has_window);
+	return T(O, { children: [a && T("fieldset", {
 		class: "switch first-message",
-		children: [x("legend", {
+		children: [T("legend", {
 			class: "unseen",
 			children: L("new.kind")
-		}), [!0, !1].map((e) => x("label", { children: [x("input", {
+		}), [!0, !1].map((e) => T("label", { children: [T("input", {
 			type: "radio",
 			name: "kind",
-			checked: a.value === e,
-			onChange: () => a.value = e
+			checked: o.value === e,
+			onChange: () => o.value = e
 		}), L(e ? "template.open" : "new.text")] }, e))]
-	}), a.value ? x(U, { templates: ci(e, t) }) : x(j, { children: [x(A, {
+	}), o.value ? T(U, { templates: ci(t, n) }) : T(O, { children: [T(e, {
 		label: L("new.message"),
 		lines: 4,
-		value: n,
+		value: r,
 		required: !0,
-		onInput: ({ currentTarget: e }) => r(e.value)
-	}), x("p", {
+		onInput: ({ currentTarget: e }) => i(e.value)
+	}), T("p", {
 		class: "channel-status",
-		children: [e.has_window && x("span", { children: L("new.needsWindow") }), z(e.kind) && x(B, { text: n })]
+		children: [t.has_window && T("span", { children: L("new.needsWindow") }), z(t.kind) && T(B, { text: r })]
 	})] })] });
 }
 // src/channels/session.ts
-var ui = ([e]) => e?.type === "created" && e.channel || "", J = (e) => C("GET /v1/sessions/{session}/channel", { path: { session: e } }), di = [
+var J = ([e]) => e?.type === "created" && e.channel || "", Y = (e) => _("GET /v1/sessions/{session}/channel", { path: { session: e } }), ui = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function ea({ session: e, events: t, outbox: r }) {
-	let i = ui(t.value), a = t.value.findLast((e) => n(e) !== null || di.includes(e.type)), o = r.value.findLast(({ state: e }) => e === "refused"), s = i && `${a?.seq} ${o?.n}`;
-	return f(async () => i ? J(e) : null, `${e} ${i}`, s).data.value;
+function di({ session: e, events: t, outbox: n }) {
+	let r = J(t.value), i = t.value.findLast((e) => le(e) !== null || ui.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return E(async () => r ? Y(e) : null, `${e} ${r}`, o).data.value;
 }
-var ta = (e) => tn(() => b(() => nr(e, S.value)), [e]).value;
+var ea = (e) => b(() => u(() => nr(e, i.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function na(e) {
+function ta(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -539,28 +540,28 @@ function na(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: ra(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: na(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function ra(e, { by: t, emoji: n }) {
+function na(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
 // src/channels/timeline/delivery.ts
-var Y = [
+var X = [
 	void 0,
 	"sent",
 	"delivered",
 	"read"
-], X = (e, t) => e && Y.indexOf(e) > Y.indexOf(t) ? e : t;
-function ia(e) {
+], Z = (e, t) => e && X.indexOf(e) > X.indexOf(t) ? e : t;
+function ra(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (aa(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ia(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -568,26 +569,26 @@ function ia(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, oa(e, r)), r.type === "delivery_status" && sa(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, aa(e, r)), r.type === "delivery_status" && oa(t, r);
 	}
 	return t;
 }
-function aa(e, t) {
+function ia(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function oa(e, t) {
+function aa(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
 		fallback: e.fallback || t.fallback
-	}, s = n === "sent" ? X(e.reached, "sent") : e.reached;
+	}, s = n === "sent" ? Z(e.reached, "sent") : e.reached;
 	if (e.status === "failed") return {
 		...o,
 		reached: s
 	};
 	let c = {
-		sent: r ? "sending" : X(s, "sent"),
+		sent: r ? "sending" : Z(s, "sent"),
 		unknown: "sending",
 		retrying: "retrying",
 		failed: "failed",
@@ -601,7 +602,7 @@ function oa(e, t) {
 		code: a
 	};
 }
-function sa(e, t) {
+function oa(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -610,12 +611,12 @@ function sa(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, ca(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, ca(n, r));
+		else if (e.set(n, sa(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, sa(n, r));
 	}
 }
-function ca(e, t) {
-	let n = X(e.reached, t);
-	return (e.status === "failed" ? !e.reached : Y.some((t) => t === e.status)) ? {
+function sa(e, t) {
+	let n = Z(e.reached, t);
+	return (e.status === "failed" ? !e.reached : X.some((t) => t === e.status)) ? {
 		...e,
 		status: n,
 		reached: n,
@@ -627,21 +628,21 @@ function ca(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var la = new WeakMap();
-function Z(e) {
-	let t = la.get(e) ?? b(() => {
+var ca = new WeakMap();
+function Q(e) {
+	let t = ca.get(e) ?? u(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...na(t),
-			channel: ui(t),
+			...ta(t),
+			channel: J(t),
 			service: n,
-			deliveries: ia(t)
+			deliveries: ra(t)
 		};
 	});
-	return la.set(e, t), t;
+	return ca.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-function Q(e, t) {
+function la(e, t) {
 	switch (e.type) {
 		case "message_deleted": return L("message.unsent");
 		case "attachment_pending": return e.name || L("file.unnamed");
@@ -667,26 +668,26 @@ var ua = new Map([
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function $(e, n) {
-	if (!("external" in e && e.external)) return le(e, n);
-	let r = ua.get(t(Z(n).peek().channel)?.kind);
-	return r ? L("message.fromApp", { app: r }) : L("message.fromOtherApp");
+function $(e, t) {
+	if (!("external" in e && e.external)) return nn(e, t);
+	let n = ua.get(r(Q(t).peek().channel)?.kind);
+	return n ? L("message.fromApp", { app: n }) : L("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
 function da({ model: e, seq: t }) {
-	let { bySeq: r, amendments: i } = Z(e).value, a = r.get(t), o = a?.type === "attachment_pending" ? i.get(t)?.file ?? a : a, c = e.party(a?.by);
-	return x("blockquote", {
+	let { bySeq: n, amendments: r } = Q(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+	return T("blockquote", {
 		class: "quote",
 		children: [
-			x("span", {
+			T("span", {
 				class: "unseen",
 				children: [L("quote.label"), " "]
 			}),
-			c?.nick && x("b", { children: s(c) }),
-			x("span", {
+			o?.nick && T("b", { children: en(o) }),
+			T("span", {
 				class: "cut",
 				dir: "auto",
-				children: (o && (n(o) ?? Q(o, e))) ?? L("quote.missing")
+				children: (a && (le(a) ?? la(a, e))) ?? L("quote.missing")
 			})
 		]
 	});
@@ -694,31 +695,31 @@ function da({ model: e, seq: t }) {
 // src/channels/timeline/Files.tsx
 function eo({ event: e, failure: t }) {
 	let n = t && (`file.failed.${t}` in I ? t : "unavailable");
-	return x(j, { children: [x("p", {
+	return T(O, { children: [T("p", {
 		class: "row",
 		children: [
-			x(an, { size: "large" }),
-			x("span", {
+			T(oe, { size: "large" }),
+			T("span", {
 				class: "cut",
 				dir: "auto",
 				children: e.name || L("file.unnamed")
 			}),
-			e.bytes !== void 0 && x("span", {
+			e.bytes !== void 0 && T("span", {
 				class: "soft",
-				children: oe(e.bytes)
+				children: se(e.bytes)
 			})
 		]
-	}), x("p", {
+	}), T("p", {
 		class: `small-text ${n ? "trouble" : "soft"}`,
 		children: L(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
 function to({ model: e, seq: t, name: n }) {
-	let r = p(""), i = p(!1), a = T(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return O(() => void o(!1), [t]), i.value ? x("p", {
+	let r = w(""), i = w(!1), a = p(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return ee(() => void o(!1), [t]), i.value ? T("p", {
 		class: "small-text soft",
 		children: L("file.unplayable")
-	}) : r.value ? x("audio", {
+	}) : r.value ? T("audio", {
 		controls: !0,
 		preload: "metadata",
 		src: r.value,
@@ -737,39 +738,39 @@ function to({ model: e, seq: t, name: n }) {
 }
 // src/channels/timeline/Status.tsx
 var no = {
-	sending: w,
-	retrying: w,
-	sent: nt,
-	delivered: k,
-	read: k,
-	skipped: it,
-	failed: lt
+	sending: o,
+	retrying: o,
+	sent: ct,
+	delivered: n,
+	read: n,
+	skipped: re,
+	failed: ot
 };
 function ro({ delivery: e, lacksReceipts: t, onResend: n }) {
 	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = no[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in I ? L(`reason.${a}`) : "";
-	return x(j, { children: [
-		c && x("span", { children: L("status.fallback") }),
-		s && i && x("span", { children: [
-			x(ue, { size: "small" }),
+	return T(O, { children: [
+		c && T("span", { children: L("status.fallback") }),
+		s && i && T("span", { children: [
+			T(ae, { size: "small" }),
 			" ",
 			L("status.duplicated")
 		] }),
-		d && i && i !== "sent" && x("span", { children: L(`status.${i}`) }),
-		x("span", {
+		d && i && i !== "sent" && T("span", { children: L(`status.${i}`) }),
+		T("span", {
 			class: `delivery ${r}`,
 			title: u ? L("status.final") : o && L("status.code", { code: o }),
 			children: [
-				x(l, { size: "small" }),
+				T(l, { size: "small" }),
 				" ",
 				L(`status.${r}`),
 				f && `${r === "retrying" ? "." : ":"} ${f}`,
-				u && x("span", {
+				u && T("span", {
 					class: "unseen",
 					children: [". ", L("status.final")]
 				})
 			]
 		}),
-		d && n && x(D, {
+		d && n && T(x, {
 			small: !0,
 			onClick: n,
 			children: L("status.resend")
@@ -777,60 +778,60 @@ function ro({ delivery: e, lacksReceipts: t, onResend: n }) {
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var io = at({});
+var io = ie({});
 function ao(e) {
-	let { row: t, model: n } = e, r = ut(io), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i) return x(a, { ...e });
-	let { event: o } = t, { amendments: s, deliveries: c, channel: u } = Z(n).value, d = o.type === "message_deleted", f = !d && s.get(o.seq) || {}, p = c.get(o.seq), m = n.party(o.by)?.role === "customer" && !("external" in o && o.external), h = t.kind === "file" ? t.event : f.file, g = u !== "" && o.audience === "all", _ = [
+	let { row: t, model: n } = e, r = l(io), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !i) return T(j, { ...e });
+	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Q(n).value, u = a.type === "message_deleted", d = !u && o.get(a.seq) || {}, f = s.get(a.seq), p = n.party(a.by)?.role === "customer" && !("external" in a && a.external), m = t.kind === "file" ? t.event : d.file, h = c !== "" && a.audience === "all", g = [
 		"entry",
-		m ? "inbound" : "outbound",
-		g && "on-channel",
-		f.isRetracted && "retracted"
+		p ? "inbound" : "outbound",
+		h && "on-channel",
+		d.isRetracted && "retracted"
 	];
-	return x("div", {
-		class: _.filter(Boolean).join(" "),
-		"data-status": p?.status,
+	return T("div", {
+		class: g.filter(Boolean).join(" "),
+		"data-status": f?.status,
 		children: [
-			"reply_to" in o && o.reply_to !== void 0 && x(da, {
+			"reply_to" in a && a.reply_to !== void 0 && T(da, {
 				model: n,
-				seq: o.reply_to
+				seq: a.reply_to
 			}),
-			x("div", {
+			T("div", {
 				class: "entry-row",
 				children: [
-					h ? x(so, {
-						file: h,
+					m ? T(so, {
+						file: m,
 						model: n,
-						isGone: f.isGone === !0
-					}) : t.kind === "line" ? x(lo, {
-						event: o,
+						isGone: d.isGone === !0
+					}) : t.kind === "line" ? T(lo, {
+						event: a,
 						model: n,
-						amendment: f
-					}) : x(a, { ...e }),
-					r.onQuote && g && !d && x(D, {
+						amendment: d
+					}) : T(j, { ...e }),
+					r.onQuote && h && !u && T(x, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: l,
+						icon: et,
 						iconLabel: L("message.reply"),
-						onClick: () => r.onQuote?.(o.seq)
+						onClick: () => r.onQuote?.(a.seq)
 					}),
-					r.canWrite && !u && !f.isRetracted && o.type === "message" && n.isMine(o.by) && x(es, {
-						event: o,
+					r.canWrite && !c && !d.isRetracted && a.type === "message" && n.isMine(a.by) && T(es, {
+						event: a,
 						model: n
 					})
 				]
 			}),
-			f.caption && x(co, { text: f.caption }),
-			x("div", {
+			d.caption && T(co, { text: d.caption }),
+			T("div", {
 				class: "entry-notes",
-				children: [x(uo, {
-					event: o,
-					amendment: f
-				}), p && x(ro, {
-					delivery: p,
+				children: [T(uo, {
+					event: a,
+					amendment: d
+				}), f && T(ro, {
+					delivery: f,
 					lacksReceipts: r.lacksReceipts === !0,
-					onResend: r.canWrite ? () => oo(n, "resend", o.seq) : void 0
+					onResend: r.canWrite ? () => oo(n, "resend", a.seq) : void 0
 				})]
 			})
 		]
@@ -844,14 +845,14 @@ function oo(e, t, n) {
 	}));
 }
 function so({ file: e, model: t, isGone: n }) {
-	return x(rn, {
+	return T(rn, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
 		author: $(e, t),
-		whisper: on(e, t),
-		children: !n && e.mime.startsWith("audio/") && x(to, {
+		whisper: M(e, t),
+		children: !n && e.mime.startsWith("audio/") && T(to, {
 			model: t,
 			seq: e.seq,
 			name: e.name
@@ -859,67 +860,67 @@ function so({ file: e, model: t, isGone: n }) {
 	});
 }
 function co({ text: e }) {
-	return x("div", {
+	return T("div", {
 		class: "entry-row",
-		children: x("div", {
+		children: T("div", {
 			class: "message theirs customer",
-			children: x("div", {
+			children: T("div", {
 				class: "what",
-				children: x("p", {
+				children: T("p", {
 					class: "text",
 					dir: "auto",
-					children: x(_, { text: e })
+					children: T(ut, { text: e })
 				})
 			})
 		})
 	});
 }
 function lo({ event: e, model: t, amendment: n }) {
-	return x("div", {
+	return T("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [x("div", {
+		children: [T("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? x(j, { children: [x("p", {
+			children: e.type === "attachment_pending" ? T(O, { children: [T("p", {
 				class: "author",
 				children: $(e, t)
-			}), x(eo, {
+			}), T(eo, {
 				event: e,
 				failure: n.failure
-			})] }) : x("p", {
+			})] }) : T("p", {
 				class: "text soft",
 				children: L("message.unsent")
 			})
-		}), x("span", {
+		}), T("span", {
 			class: "at",
-			children: x("time", {
+			children: T("time", {
 				dateTime: e.at,
-				title: h(e.at),
-				children: r(e.at)
+				title: y(e.at),
+				children: ue(e.at)
 			})
 		})]
 	});
 }
 function uo({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return x(j, { children: [
-		[...t ?? []].map(([e, t]) => x("span", {
+	return T(O, { children: [
+		[...t ?? []].map(([e, t]) => T("span", {
 			class: "reaction",
-			children: [x("span", {
+			children: [T("span", {
 				class: "unseen",
 				children: [L("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && x("span", { children: L("message.edited") }),
-		r && x("span", { children: L("message.retracted") }),
-		e.type === "message" && e.template && x("span", { children: L("message.template", { name: y(e.template.key) }) })
+		n && T("span", { children: L("message.edited") }),
+		r && T("span", { children: L("message.retracted") }),
+		e.type === "message" && e.template && T("span", { children: L("message.template", { name: C(e.template.key) }) })
 	] });
 }
 function es({ event: e, model: t }) {
-	let n = p(!1), r = p(0), i = ct(Z(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, s = i > 0 && r.value !== a ? a - o.now() : 0;
-	return O(() => {
-		let e = s > 0 ? setTimeout(() => r.value = a, s) : void 0;
+	let n = w(!1), r = w(0), i = m(Q(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - h.now() : 0;
+	return ee(() => {
+		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
 		return () => clearTimeout(e);
-	}, [a]), s <= 0 ? null : x(D, {
+	}, [a]), o <= 0 ? null : T(x, {
 		bare: !n.value,
 		small: !0,
 		class: "entry-action",
@@ -931,30 +932,30 @@ function es({ event: e, model: t }) {
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function ts({ model: e, describe: t = nn, canWrite: n, onQuote: r, ...i }) {
-	let { session: a } = e, { channel: o } = Z(e).value, s = tn(() => b(() => Z(e).value.events), [e]), c = st((e, n) => {
-		let r = Q(e, n);
+function ts({ model: e, describe: t = an, canWrite: n, onQuote: r, ...i }) {
+	let { session: a } = e, { channel: o } = Q(e).value, s = b(() => u(() => Q(e).value.events), [e]), l = c((e, n) => {
+		let r = la(e, n);
 		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: l } = f(async () => o ? J(a) : null, `${a} ${o}`), u = l.value?.capabilities != null && !l.value.receipts;
-	return x(io.Provider, {
+	}, [t]), { data: d } = E(async () => o ? Y(a) : null, `${a} ${o}`), f = d.value?.capabilities != null && !d.value.receipts;
+	return T(io.Provider, {
 		value: {
 			canWrite: n,
 			onQuote: r,
-			lacksReceipts: u
+			lacksReceipts: f
 		},
-		children: x(ne, {
+		children: T(dt, {
 			...i,
 			model: e,
 			events: s,
 			Row: ao,
-			describe: c,
+			describe: l,
 			author: $,
-			whisper: (e, t) => on(e.event, t),
-			original: de
+			whisper: (e, t) => M(e.event, t),
+			original: tn
 		})
 	});
 }
 function ns({ frame: e }) {
-	return e.template ? L("message.template", { name: y(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
+	return e.template ? L("message.template", { name: C(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
 }
-export { N as _, J as a, ai as c, ni as d, dr as f, L as g, cr as h, na as i, si as l, sr as m, ns as n, ta as o, or as p, da as r, ea as s, ts as t, G as u, ln as v, cn as y };
+export { P as _, Y as a, ai as c, ni as d, dr as f, L as g, cr as h, ta as i, si as l, sr as m, ns as n, ea as o, or as p, da as r, di as s, ts as t, G as u, cn as v, sn as y };

@@ -1,7 +1,8 @@
-import { B as e, En as t, Et as n, G as r, Gn as i, H as a, Jn as o, K as s, Kt as c, Ln as l, N as u, Ot as d, P as f, Pt as p, Qt as m, Rn as h, Sn as g, Un as _, V as v, W as y, Wn as b, Wt as x, Xt as S, Zt as C, an as w, bn as T, bt as ee, fn as E, gn as D, gt as O, h as te, ir as k, jn as A, mn as ne, nt as j, or as M, q as re, qt as ie, rt as ae, sn as oe, sr as N, tr as se, tt as P, u as ce, wt as le, xt as ue, z as F, zn as I } from "./shared.js";
+import { A as e, Et as t, Ft as n, Gt as r, J as i, Nt as a, O as o, Pn as s, Rn as c, Tt as l, U as u, Ut as d, Vt as f, Yt as p, Z as m, Zt as h, b as g, bn as _, bt as v, ct as y, et as b, f as ee, fn as x, jn as S, k as C, mn as w, nt as te, on as T, pn as ne, q as re, tn as E, v as D, vt as ie, wn as O, wt as k, x as ae, xn as A, xt as oe, y as j, yn as se, zn as M } from "./shared.js";
+import { D as N, E as P, O as F, b as I, k as ce, n as le, x as ue } from "./talk.js";
 import { v as de, y as et } from "./channels.js";
 // src/contacts/i18n.ts
-var L = b({
+var L = _({
 	unnamed: "Unnamed contact",
 	verified: "Verified",
 	unverified: "Unverified",
@@ -61,7 +62,7 @@ var L = b({
 	"merge.current": "This contact",
 	"merge.value": "{name}: value to keep",
 	"merge.go": "Merge"
-}, { de: () => _(() => import("./contacts-de.js"), [], import.meta.url) }), tt = [
+}, { de: () => se(() => import("./contacts-de.js"), [], import.meta.url) }), tt = [
 	"identity",
 	"channel",
 	"customer",
@@ -77,7 +78,7 @@ function R(e) {
 	let r = t.replace(/[._-]+/g, " ").trim();
 	return r.charAt(0).toLocaleUpperCase() + r.slice(1);
 }
-var z = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? L("unnamed"), B = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => i(e)).join(", "), nt = (e, t = {}) => ({
+var z = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? L("unnamed"), B = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => A(e)).join(", "), nt = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
@@ -114,11 +115,11 @@ function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
 	}));
 }
 function ot({ contact: e, profile: t, onClose: n }) {
-	let { current: i } = k(t), a = i.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+	let { current: r } = s(t), i = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), s = o(a), c = o(at(i)), { busy: l, error: u, run: d } = v(), f = async () => {
+	})), a = O(i), o = O(at(r)), { busy: c, error: l, run: u } = g(), d = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -126,49 +127,49 @@ function ot({ contact: e, profile: t, onClose: n }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(i.attributes, c.value),
-			add_identifiers: W(s.value, a),
-			remove_identifiers: W(a, s.value)
+			}(r.attributes, o.value),
+			add_identifiers: W(a.value, i),
+			remove_identifiers: W(i, a.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await d(() => e.edit(t))) && n();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && n();
 	};
-	return S(r, {
+	return k(N, {
 		title: L("edit.title"),
 		action: L("save"),
-		disabled: l.value,
-		error: u.value,
-		onSubmit: () => void f(),
+		disabled: c.value,
+		error: l.value,
+		onSubmit: () => void d(),
 		onClose: n,
-		children: [S(G, {
+		children: [k(G, {
 			kind: "attribute",
-			rows: c.value,
-			onChange: (e) => c.value = e
-		}), S(G, {
+			rows: o.value,
+			onChange: (e) => o.value = e
+		}), k(G, {
 			kind: "identifier",
-			rows: s.value,
-			onChange: (e) => s.value = e
+			rows: a.value,
+			onChange: (e) => a.value = e
 		})]
 	});
 }
 function G({ kind: e, rows: t, onChange: n }) {
-	let r = k(null), i = (e, r) => n(t.map((t, n) => n === e ? {
+	let r = s(null), i = (e, r) => n(t.map((t, n) => n === e ? {
 		...t,
 		...r
 	} : t));
-	return S("fieldset", {
+	return k("fieldset", {
 		ref: r,
 		class: "options",
 		children: [
-			S("legend", { children: L(`edit.${e}s`) }),
-			t.map((r, a) => S("div", {
+			k("legend", { children: L(`edit.${e}s`) }),
+			t.map((r, a) => k("div", {
 				class: "contact-row",
 				children: [
-					S(st, {
+					k(st, {
 						kind: e,
 						row: r,
 						onChange: (e) => i(a, { key: e })
 					}),
-					S("input", {
+					k("input", {
 						class: "field",
 						dir: "auto",
 						"aria-label": r.isStored ? R(r.key) : L(`edit.${e}Value`),
@@ -176,19 +177,19 @@ function G({ kind: e, rows: t, onChange: n }) {
 						placeholder: r.inherited,
 						onInput: ({ currentTarget: e }) => i(a, { value: e.value })
 					}),
-					S(j, {
+					k(C, {
 						bare: !0,
 						small: !0,
-						icon: O,
+						icon: u,
 						iconLabel: L("edit.remove", { name: r.value || R(r.key) }),
 						onClick: () => n(t.filter((e) => e !== r))
 					})
 				]
 			}, a)),
-			S(j, {
+			k(C, {
 				bare: !0,
 				small: !0,
-				icon: p,
+				icon: y,
 				onClick: () => {
 					n([...t, {
 						key: e === "identifier" ? U[0] : "",
@@ -201,7 +202,7 @@ function G({ kind: e, rows: t, onChange: n }) {
 	});
 }
 function st({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return S("span", {
+	if (t.isStored) return k("span", {
 		class: "cut soft",
 		children: R(t.key)
 	});
@@ -210,14 +211,14 @@ function st({ kind: e, row: t, onChange: n }) {
 		"aria-label": L(`edit.${e}Key`),
 		value: t.key
 	};
-	return e === "attribute" ? S("input", {
+	return e === "attribute" ? k("input", {
 		...r,
 		required: t.value !== "",
 		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : S("select", {
+	}) : k("select", {
 		...r,
 		onChange: ({ currentTarget: e }) => n(e.value),
-		children: U.map((e) => S("option", {
+		children: U.map((e) => k("option", {
 			value: e,
 			children: R(e)
 		}, e))
@@ -229,81 +230,81 @@ var ct = 250, lt = 2, K = {
 	error: "",
 	isDone: !1
 };
-function q(t) {
-	let n = t.trim(), r = o({
+function q(e) {
+	let t = e.trim(), n = O({
 		q: "",
 		...K
 	});
-	return M(() => {
-		if (n.length < lt) return;
-		let t = !0, i = setTimeout(async () => {
-			let i = await E("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
+	return c(() => {
+		if (t.length < lt) return;
+		let e = !0, r = setTimeout(async () => {
+			let r = await f("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
-			}), (t) => ({
+			}), (e) => ({
 				contacts: [],
-				error: e(t)
+				error: j(e)
 			}));
-			t && (r.value = {
-				q: n,
-				...i,
+			e && (n.value = {
+				q: t,
+				...r,
 				isDone: !0
 			});
 		}, ct);
 		return () => {
-			t = !1, clearTimeout(i);
+			e = !1, clearTimeout(r);
 		};
-	}, [n]), r.value.q === n ? r.value : K;
+	}, [t]), n.value.q === t ? n.value : K;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function ut({ title: e, hint: t, action: n, except: i, onSelect: a, onClose: c }) {
-	let l = o(""), u = o(""), { busy: d, error: f, run: p } = v(), m = q(l.value), h = m.contacts.filter(({ contact_id: e }) => e !== i), g = h.find(({ contact_id: e }) => e === u.value);
-	return S(r, {
-		title: e,
-		action: n,
-		disabled: !g || d.value,
-		error: f.value || m.error,
-		onSubmit: () => g && void p(() => a(g)),
-		onClose: c,
+function ut({ title: t, hint: n, action: r, except: i, onSelect: a, onClose: o }) {
+	let s = O(""), c = O(""), { busy: l, error: u, run: d } = g(), f = q(s.value), p = f.contacts.filter(({ contact_id: e }) => e !== i), m = p.find(({ contact_id: e }) => e === c.value);
+	return k(N, {
+		title: t,
+		action: r,
+		disabled: !m || l.value,
+		error: u.value || f.error,
+		onSubmit: () => m && void d(() => a(m)),
+		onClose: o,
 		children: [
-			t && S("p", {
+			n && k("p", {
 				class: "soft",
-				children: t
+				children: n
 			}),
-			S(ae, {
+			k(e, {
 				label: L("find.label"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => l.value = e.value
+				onInput: ({ currentTarget: e }) => s.value = e.value
 			}),
-			S("fieldset", {
+			k("fieldset", {
 				class: "options",
-				hidden: h.length === 0,
-				children: [S("legend", {
+				hidden: p.length === 0,
+				children: [k("legend", {
 					class: "unseen",
 					children: L("find.results")
-				}), S("div", {
+				}), k("div", {
 					class: "scrolls",
-					children: h.map((e) => S(s, {
+					children: p.map((e) => k(F, {
 						name: "contact",
 						value: e.contact_id,
-						checked: e === g,
+						checked: e === m,
 						detail: B(e),
-						onSelect: () => u.value = e.contact_id,
+						onSelect: () => c.value = e.contact_id,
 						children: z(e)
 					}, e.contact_id))
 				})]
 			}),
-			S("p", {
+			k("p", {
 				class: "soft",
 				role: "status",
-				children: m.isDone && !m.error && L(h.length ? "find.count" : "find.none", { count: h.length })
+				children: f.isDone && !f.error && L(p.length ? "find.count" : "find.none", { count: p.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function dt({ contact: e, profile: t, other: n, onClose: i }) {
-	let a = o(!1), c = o(new Map()), { busy: l, error: u, run: d } = v(), [f, p] = a.value ? [n, t] : [t, n], m = function(e, t) {
+function dt({ contact: e, profile: t, other: n, onClose: r }) {
+	let i = O(!1), a = O(new Map()), { busy: o, error: s, run: c } = g(), [l, u] = i.value ? [n, t] : [t, n], d = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -314,42 +315,42 @@ function dt({ contact: e, profile: t, other: n, onClose: i }) {
 	}(t.attributes, n.attributes ?? {}).map(({ key: e, values: t }) => ({
 		key: e,
 		values: t,
-		kept: c.value.get(e) ?? t[+!!a.value]
-	})), h = async () => {
-		let t = Object.fromEntries(m.map(({ key: e, kept: t }) => [e, t]));
-		await d(() => e.merge(f.contact_id, p.contact_id, t)) && i();
+		kept: a.value.get(e) ?? t[+!!i.value]
+	})), f = async () => {
+		let t = Object.fromEntries(d.map(({ key: e, kept: t }) => [e, t]));
+		await c(() => e.merge(l.contact_id, u.contact_id, t)) && r();
 	};
-	return S(r, {
+	return k(N, {
 		title: L("merge.title"),
 		action: L("merge.go"),
-		disabled: l.value,
-		error: u.value,
-		onSubmit: () => void h(),
-		onClose: i,
+		disabled: o.value,
+		error: s.value,
+		onSubmit: () => void f(),
+		onClose: r,
 		children: [
-			S("p", {
+			k("p", {
 				class: "soft",
 				children: L("merge.hint")
 			}),
-			S("fieldset", {
+			k("fieldset", {
 				class: "options",
-				children: [S("legend", { children: L("merge.survivor") }), [t, n].map((e) => S(s, {
+				children: [k("legend", { children: L("merge.survivor") }), [t, n].map((e) => k(F, {
 					name: "survivor",
 					value: e.contact_id,
-					checked: e === f,
+					checked: e === l,
 					detail: B(e),
 					status: e === t && L("merge.current"),
-					onSelect: () => a.value = e === n,
+					onSelect: () => i.value = e === n,
 					children: z(e)
 				}, e.contact_id))]
 			}),
-			m.map(({ key: e, values: t, kept: n }) => S("fieldset", {
+			d.map(({ key: e, values: t, kept: n }) => k("fieldset", {
 				class: "options",
-				children: [S("legend", { children: L("merge.value", { name: R(e) }) }), t.map((t) => S(s, {
+				children: [k("legend", { children: L("merge.value", { name: R(e) }) }), t.map((t) => k(F, {
 					name: `value.${e}`,
 					value: t,
 					checked: t === n,
-					onSelect: () => c.value = new Map(c.value).set(e, t),
+					onSelect: () => a.value = new Map(a.value).set(e, t),
 					children: t
 				}, t))]
 			}, e))
@@ -359,12 +360,12 @@ function dt({ contact: e, profile: t, other: n, onClose: i }) {
 // src/contacts/model.ts
 var en = 25, tn = class {
 	constructor(e, t = "") {
-		g(this, "through", void 0), g(this, "profile", void 0), g(this, "history", void 0), g(this, "notes", void 0), g(this, "requestedId", void 0), this.requestedId = e, this.through = t;
+		h(this, "through", void 0), h(this, "profile", void 0), h(this, "history", void 0), h(this, "notes", void 0), h(this, "requestedId", void 0), this.requestedId = e, this.through = t;
 		let n = {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new F(() => E("GET /v1/contacts/{contact}", n)), this.history = new F(() => this.readHistory(e, "")), this.notes = new F(() => E("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new D(() => f("GET /v1/contacts/{contact}", n)), this.history = new D(() => this.readHistory(e, "")), this.notes = new D(() => f("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -393,13 +394,13 @@ var en = 25, tn = class {
 		});
 	}
 	async edit(e) {
-		let n = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
+		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await D("PATCH /v1/contacts/{contact}", {
+			await r("PATCH /v1/contacts/{contact}", {
 				...this.target(),
-				header: n,
+				header: t,
 				body: {
-					id: t(),
+					id: E(),
 					...e
 				}
 			});
@@ -412,20 +413,20 @@ var en = 25, tn = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof T && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof p && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await D("POST /v1/contacts/{contact}/notes", {
+		await r("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: t(),
+				id: E(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await D("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await r("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -433,25 +434,25 @@ var en = 25, tn = class {
 			query: n
 		}), await this.notes.load();
 	}
-	async merge(e, n, r) {
+	async merge(e, t, n) {
 		let i = {
 			...this.target(),
 			path: { contact: e }
 		};
-		await D("POST /v1/contacts/{contact}/merge", {
+		await r("POST /v1/contacts/{contact}/merge", {
 			...i,
 			body: {
-				id: t(),
-				from: n,
-				values: r
+				id: E(),
+				from: t,
+				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await D("POST /v1/contacts/{contact}/split", {
+		await r("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: t(),
+				id: E(),
 				member: e
 			}
 		}), await this.load();
@@ -468,62 +469,62 @@ var en = 25, tn = class {
 			cursor: t,
 			limit: en
 		};
-		return E("GET /v1/contacts/{contact}/history", {
+		return f("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
 function J(e, t = "", n = null) {
-	let r = se(() => new tn(e, t), [e, t]);
-	return M(() => (r.load(), () => r.cancel()), [r, n]), r;
+	let r = S(() => new tn(e, t), [e, t]);
+	return c(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-async function Y(e, n) {
-	await D("POST /v1/sessions/{session}/identify", {
+async function Y(e, t) {
+	await r("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: t(),
-			contact_id: n
+			id: E(),
+			contact_id: t
 		}
 	});
 }
 // src/contacts/sections/Facts.tsx
 function X({ label: e, children: t }) {
-	return S("div", { children: [S("dt", { children: e }), S("dd", { children: t })] });
+	return k("div", { children: [k("dt", { children: e }), k("dd", { children: t })] });
 }
 function Z({ name: e, value: t }) {
-	return S("div", { children: [S("dt", { children: R(e) }), S("dd", {
+	return k("div", { children: [k("dt", { children: R(e) }), k("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? h(t) : S(u, { text: t })
+		children: /(^|\.)language$/.test(e) ? ne(t) : k(I, { text: t })
 	})] });
 }
 function Q({ identifiers: e }) {
-	return S(N, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => S(X, {
+	return k(M, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => k(X, {
 		label: R(e),
-		children: S("span", {
+		children: k("span", {
 			class: "row",
-			children: [S("span", {
+			children: [k("span", {
 				class: "cut grow",
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), S(nn, { verified: r })]
+			}), k(nn, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
 function nn({ verified: e }) {
 	let t = L(e ? "verified" : "unverified");
-	return S("span", {
+	return k("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? S(c, {
+		children: e ? k(v, {
 			size: "small",
 			class: "proved"
-		}) : S(x, {
+		}) : k(ie, {
 			size: "small",
 			class: "soft"
 		})
@@ -532,154 +533,154 @@ function nn({ verified: e }) {
 // src/contacts/sections/History.tsx
 var rn = 4;
 function an({ contact: e, session: t, selected: n, onOpen: r }) {
-	let i = o(!1), { busy: a, error: s, run: c } = v(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = rt(l, t);
-	if (d.length === 0 && !u) return null;
-	let f = i.value ? d : d.slice(0, rn);
-	return S("section", {
+	let i = O(!1), { busy: a, error: o, run: s } = g(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
+	if (u.length === 0 && !l) return null;
+	let d = i.value ? u : u.slice(0, rn);
+	return k("section", {
 		class: "contact-section contact-history",
 		children: [
-			S("h2", { children: [L("history.title"), S("span", {
+			k("h2", { children: [L("history.title"), k("span", {
 				class: "small-text soft",
-				children: u ? `${d.length}+` : d.length
+				children: l ? `${u.length}+` : u.length
 			})] }),
-			S("ul", {
+			k("ul", {
 				class: "past",
-				children: f.map((e) => S("li", { children: [e.record && S(on, {
+				children: d.map((e) => k("li", { children: [e.record && k(on, {
 					entry: e,
 					record: e.record,
 					selected: n,
 					onOpen: r
-				}), e.item && S(cn, {
+				}), e.item && k(cn, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(f.length < d.length || u) && S(j, {
+			(d.length < u.length || l) && k(C, {
 				bare: !0,
 				small: !0,
 				disabled: a.value,
 				onClick: () => {
-					f.length === d.length && c(() => e.loadOlder()), i.value = !0;
+					d.length === u.length && s(() => e.loadOlder()), i.value = !0;
 				},
 				children: L("showMore")
 			}),
-			S(y, { text: s.value })
+			k(P, { text: o.value })
 		]
 	});
 }
-function on({ entry: e, record: t, selected: n, onOpen: r }) {
-	let { session: i, service: a, disposition: o, last_agent: s, channel: c } = t, l = [
-		oe(a),
-		o && w(o),
-		s && C(s)
+function on({ entry: e, record: t, selected: r, onOpen: i }) {
+	let { session: o, service: s, disposition: c, last_agent: u, channel: d } = t, f = [
+		n(s),
+		c && a(c),
+		u && l(u)
 	].filter(Boolean).join(", ");
-	return S("button", {
+	return k("button", {
 		type: "button",
-		"aria-current": n === i ? "true" : void 0,
-		title: l,
-		onClick: () => r(t),
+		"aria-current": r === o ? "true" : void 0,
+		title: f,
+		onClick: () => i(t),
 		children: [
-			S(et, {
-				channel: c,
+			k(et, {
+				channel: d,
 				size: "small"
 			}),
-			S("span", {
+			k("span", {
 				class: "cut",
 				children: [
-					H(e) && S("b", { children: [L("history.open"), " "] }),
-					S(de, {
-						channel: c,
+					H(e) && k("b", { children: [L("history.open"), " "] }),
+					k(de, {
+						channel: d,
 						bare: !0
 					}),
 					" ",
-					l
+					f
 				]
 			}),
-			S($, { at: e.at })
+			k($, { at: e.at })
 		]
 	});
 }
-var sn = new Map([["call", n], ["email", d]]);
+var sn = new Map([["call", b], ["email", te]]);
 function cn({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = o(!1), s = sn.get(t) ?? le;
-	return S(N, { children: [S("button", {
+	let a = O(!1), o = sn.get(t) ?? m;
+	return k(M, { children: [k("button", {
 		type: "button",
 		"aria-expanded": a.value,
 		onClick: () => a.value = !a.value,
 		children: [
-			S(s, { size: "small" }),
-			S("span", {
+			k(o, { size: "small" }),
+			k("span", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			S($, { at: e })
+			k($, { at: e })
 		]
-	}), a.value && S("p", {
+	}), a.value && k("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: S(u, { text: [
+		children: k(I, { text: [
 			`${R(t)}: ${n}`,
 			r,
 			i
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var $ = ({ at: e }) => S("time", {
+var $ = ({ at: e }) => k("time", {
 	dateTime: e,
-	title: l(e),
-	children: I(e)
+	title: x(e),
+	children: w(e)
 });
 // src/contacts/sections/Links.tsx
 function ln({ session: e, revision: t }) {
-	let { data: n } = a(() => E("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return n.value?.links.length ? S("div", {
+	let { data: n } = ae(() => f("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
+	return n.value?.links.length ? k("div", {
 		class: "contact-links",
-		children: [n.value.links.map(({ name: e, title: t, url: n }) => S("a", {
+		children: [n.value.links.map(({ name: e, title: t, url: n }) => k("a", {
 			class: "button low",
 			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [S(ue, { size: "small" }), S("span", {
+			children: [k(i, { size: "small" }), k("span", {
 				class: "cut",
 				children: t
 			})]
-		}, e)), !n.value.verified && S("p", {
+		}, e)), !n.value.verified && k("p", {
 			class: "row small-text",
-			children: [S(ie, { size: "small" }), L("links.unverified")]
+			children: [k(oe, { size: "small" }), L("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
 var un = 2;
 function dn({ contact: e, readOnly: t }) {
-	let n = o(!1), r = o(!1), { busy: i, error: a, run: s } = v(), c = e.notes.data.value?.notes;
-	if (!c || t && c.length === 0) return null;
-	let l = r.value ? c : c.slice(0, un);
-	return S("section", {
+	let n = O(!1), r = O(!1), { busy: i, error: a, run: o } = g(), s = e.notes.data.value?.notes;
+	if (!s || t && s.length === 0) return null;
+	let c = r.value ? s : s.slice(0, un);
+	return k("section", {
 		class: "contact-section contact-notes",
 		children: [
-			S("h2", { children: [L("notes.title"), !t && !n.value && S(j, {
+			k("h2", { children: [L("notes.title"), !t && !n.value && k(C, {
 				bare: !0,
 				small: !0,
-				icon: p,
+				icon: y,
 				"aria-label": L("notes.addLong"),
 				onClick: () => n.value = !0,
 				children: L("notes.add")
 			})] }),
-			n.value && S(tr, {
+			n.value && k(tr, {
 				busy: i.value,
 				onSave: async (t) => {
-					(!t || await s(() => e.addNote(t))) && (n.value = !1);
+					(!t || await o(() => e.addNote(t))) && (n.value = !1);
 				},
 				onCancel: () => n.value = !1
 			}),
-			S(y, { text: a.value }),
-			l.map((n) => S(er, {
+			k(P, { text: a.value }),
+			c.map((n) => k(er, {
 				note: n,
-				onDelete: n.deletable && !t ? () => void s(() => e.deleteNote(n.note_id)) : null
+				onDelete: n.deletable && !t ? () => void o(() => e.deleteNote(n.note_id)) : null
 			}, n.note_id)),
-			l.length < c.length && S(j, {
+			c.length < s.length && k(C, {
 				bare: !0,
 				small: !0,
 				onClick: () => r.value = !0,
@@ -689,26 +690,26 @@ function dn({ contact: e, readOnly: t }) {
 	});
 }
 function er({ note: { text: e, author: t, at: n }, onDelete: r }) {
-	let i = o(!1), a = t.startsWith("agent:") ? C(t.slice(6)) : t.replace(/^key:/, "");
-	return S("div", {
+	let i = O(!1), a = t.startsWith("agent:") ? l(t.slice(6)) : t.replace(/^key:/, "");
+	return k("div", {
 		class: "saved-note",
-		children: [S(f, {
+		children: [k(ue, {
 			text: e,
 			markdown: !0
-		}), S("div", {
+		}), k("div", {
 			class: "row",
-			children: [S("span", {
+			children: [k("span", {
 				class: "small-text soft grow",
 				children: [
 					a,
 					", ",
-					I(n)
+					w(n)
 				]
-			}), r && S(j, {
+			}), r && k(C, {
 				small: !0,
 				...i.value ? {} : {
 					bare: !0,
-					icon: O,
+					icon: u,
 					iconLabel: L("notes.delete")
 				},
 				onClick: i.value ? r : () => i.value = !0,
@@ -719,54 +720,54 @@ function er({ note: { text: e, author: t, at: n }, onDelete: r }) {
 	});
 }
 function tr({ busy: e, onSave: t, onCancel: n }) {
-	let r = k(null);
-	return M(() => r.current?.focus(), []), S("form", {
+	let r = s(null);
+	return c(() => r.current?.focus(), []), k("form", {
 		class: "new-note",
 		onSubmit: (e) => {
 			e.preventDefault(), t(r.current?.value.trim() ?? "");
 		},
-		children: [S("textarea", {
+		children: [k("textarea", {
 			ref: r,
 			class: "field",
 			rows: 2,
 			dir: "auto",
 			"aria-label": L("notes.text")
-		}), S("div", {
+		}), k("div", {
 			class: "row",
-			children: [S(j, {
+			children: [k(C, {
 				type: "submit",
 				small: !0,
 				disabled: e,
 				children: L("save")
-			}), S(j, {
+			}), k(C, {
 				bare: !0,
 				small: !0,
 				onClick: n,
-				children: A("form.cancel")
+				children: T("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
 function nr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
-	return t.length === 0 ? null : S("section", {
+	return t.length === 0 ? null : k("section", {
 		class: "contact-section",
-		children: [S("h2", { children: e }), S("ul", {
+		children: [k("h2", { children: e }), k("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: t.map((e) => S("li", {
+			children: t.map((e) => k("li", {
 				class: "row",
-				children: [S("div", {
+				children: [k("div", {
 					class: "grow",
-					children: [S("p", {
+					children: [k("p", {
 						class: "cut",
 						dir: "auto",
 						children: z(e)
-					}), S("p", {
+					}), k("p", {
 						class: "cut small-text soft",
 						children: B(e)
 					})]
-				}), r && S(j, {
+				}), r && k(C, {
 					small: !0,
 					disabled: i,
 					"aria-label": `${n}: ${z(e)}`,
@@ -778,108 +779,108 @@ function nr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function rr({ contact: t, conversation: n, status: r, actions: i, readOnly: a = !1, selected: s, onOpen: c, children: l }) {
-	let u = o(null), { busy: d, error: f, run: p } = v(), { value: h } = t.profile.data, { value: g } = t.profile.problem, _ = h?.identifiers ?? [], b = h ? nt(h, n?.attributes) : n?.attributes ?? {}, x = h?.attributes.name ?? n?.name ?? (h ? z(h) : ""), C = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== x) && !V(e, t, _)), w = !h && g?.code === "not_allowed" && g.details.field === "through", T = h !== null && !a, E = (e) => () => u.value = e;
-	return S(N, { children: [
-		S("section", {
+function rr({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: s, onOpen: c, children: l }) {
+	let u = O(null), { busy: d, error: f, run: p } = g(), { value: m } = e.profile.data, { value: h } = e.profile.problem, _ = m?.identifiers ?? [], v = m ? nt(m, n?.attributes) : n?.attributes ?? {}, y = m?.attributes.name ?? n?.name ?? (m ? z(m) : ""), b = Object.entries(v).filter(([e, t]) => (e !== "name" || t !== y) && !V(e, t, _)), x = !m && h?.code === "not_allowed" && h.details.field === "through", S = m !== null && !a, w = (e) => () => u.value = e;
+	return k(M, { children: [
+		k("section", {
 			class: "contact-section contact-profile",
-			"data-contact": h?.contact_id,
+			"data-contact": m?.contact_id,
 			children: [
-				S("div", {
+				k("div", {
 					class: "row who",
 					children: [
-						S(P, {
-							name: x,
+						k(o, {
+							name: y,
 							class: "big"
 						}),
-						S("div", {
+						k("div", {
 							class: "grow",
-							children: [S("h2", {
+							children: [k("h2", {
 								dir: "auto",
-								children: x
+								children: y
 							}), r]
 						}),
-						T && S(te, {
+						S && k(ee, {
 							label: L("menu"),
-							icon: ee,
+							icon: re,
 							children: [
-								S(j, {
+								k(C, {
 									bare: !0,
-									onClick: E("edit"),
+									onClick: w("edit"),
 									children: L("edit.title")
 								}),
-								S(j, {
+								k(C, {
 									bare: !0,
-									onClick: E("find"),
+									onClick: w("find"),
 									children: L("merge.find")
 								}),
-								n && S(j, {
+								n && k(C, {
 									bare: !0,
-									onClick: E("link"),
+									onClick: w("link"),
 									children: L("link.title")
 								})
 							]
 						})
 					]
 				}),
-				S("div", {
+				k("div", {
 					class: "contact-actions",
 					children: i
 				}),
-				S("dl", {
+				k("dl", {
 					class: "facts",
 					children: [
-						S(Q, { identifiers: _ }),
-						C.map(([e, t]) => S(Z, {
+						k(Q, { identifiers: _ }),
+						b.map(([e, t]) => k(Z, {
 							name: e,
 							value: t
 						}, e)),
 						l
 					]
 				}),
-				S(ce, {
+				k(le, {
 					label: L("tags.title"),
 					addLabel: L("tags.add"),
-					tags: h?.tags ?? [],
-					available: m(n?.unit),
-					onChange: T ? (e) => void p(() => t.changeTags(e)) : void 0
+					tags: m?.tags ?? [],
+					available: t(n?.unit),
+					onChange: S ? (t) => void p(() => e.changeTags(t)) : void 0
 				}),
-				n && S(ln, {
+				n && k(ln, {
 					session: n.session,
 					revision: n.revision
 				}),
-				w && !a && S("p", {
+				x && !a && k("p", {
 					class: "small-text soft",
 					children: L("notRouted")
 				}),
-				S(y, { text: f.value || (g && !a && !w ? e(g) : "") })
+				k(P, { text: f.value || (h && !a && !x ? j(h) : "") })
 			]
 		}),
-		S(nr, {
+		k(nr, {
 			title: L("duplicates.title"),
-			contacts: h?.duplicates ?? [],
+			contacts: m?.duplicates ?? [],
 			action: L("merge.go"),
-			onSelect: T ? (e) => u.value = { merge: e } : null
+			onSelect: S ? (e) => u.value = { merge: e } : null
 		}),
-		S(nr, {
+		k(nr, {
 			title: L("members.title"),
-			contacts: h?.members ?? [],
+			contacts: m?.members ?? [],
 			action: L("members.split"),
 			disabled: d.value,
-			onSelect: T ? (e) => void p(() => t.split(e.contact_id)) : null
+			onSelect: S ? (t) => void p(() => e.split(t.contact_id)) : null
 		}),
-		S(an, {
-			contact: t,
+		k(an, {
+			contact: e,
 			session: n?.session,
 			selected: s,
 			onOpen: c
 		}),
-		S(dn, {
-			contact: t,
+		k(dn, {
+			contact: e,
 			readOnly: a
 		}),
-		S(ir, {
-			contact: t,
+		k(ir, {
+			contact: e,
 			conversation: n,
 			open: u.value,
 			onChange: (e) => u.value = e
@@ -889,12 +890,12 @@ function rr({ contact: t, conversation: n, status: r, actions: i, readOnly: a = 
 function ir({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return S(ot, {
+	if (n === "edit") return k(ot, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return S(dt, {
+	if (typeof n == "object") return k(dt, {
 		contact: e,
 		profile: i,
 		other: n.merge,
@@ -903,7 +904,7 @@ function ir({ contact: e, conversation: t, open: n, onChange: r }) {
 	let o = async ({ contact_id: e }) => {
 		t && await Y(t.session, e), t?.onLinked?.(e), a();
 	}, s = n === "link";
-	return S(ut, {
+	return k(ut, {
 		title: L(s ? "link.title" : "merge.find"),
 		hint: s ? L("link.hint") : "",
 		action: L(s ? "link.go" : "merge.next"),
@@ -913,34 +914,34 @@ function ir({ contact: e, conversation: t, open: n, onChange: r }) {
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function ar({ summary: e, conversation: t, actions: n, onOpen: r, onClose: a }) {
-	let { busy: o, error: s, run: c } = v(), l = async (t) => {
-		await c(() => Y(t, e.contact_id)) && a();
+function ar({ summary: e, conversation: t, actions: n, onOpen: r, onClose: i }) {
+	let { busy: a, error: o, run: s } = g(), c = async (t) => {
+		await s(() => Y(t, e.contact_id)) && i();
 	};
-	return S(re, {
+	return k(ce, {
 		label: z(e),
 		class: "form-dialog contact-dialog",
-		onClose: a,
-		children: [ne.value ? S(or, {
+		onClose: i,
+		children: [d.value ? k(or, {
 			id: e.contact_id,
 			actions: n,
 			onOpen: r
-		}) : S(sr, {
+		}) : k(sr, {
 			summary: e,
 			actions: n
-		}), S("div", {
+		}), k("div", {
 			class: "contact-section",
-			children: [S(y, { text: s.value }), S("div", {
+			children: [k(P, { text: o.value }), k("div", {
 				class: "row actions",
-				children: [S(j, {
-					onClick: a,
-					children: A("form.close")
-				}), t && S(j, {
-					disabled: o.value,
-					onClick: () => void l(t.session),
-					children: S("span", {
+				children: [k(C, {
+					onClick: i,
+					children: T("form.close")
+				}), t && k(C, {
+					disabled: a.value,
+					onClick: () => void c(t.session),
+					children: k("span", {
 						class: "cut",
-						children: L("link.named", { name: i(t.name) })
+						children: L("link.named", { name: A(t.name) })
 					})
 				})]
 			})]
@@ -948,7 +949,7 @@ function ar({ summary: e, conversation: t, actions: n, onOpen: r, onClose: a }) 
 	});
 }
 function or({ id: e, actions: t, onOpen: n }) {
-	return S(rr, {
+	return k(rr, {
 		contact: J(e),
 		actions: t,
 		onOpen: n
@@ -956,34 +957,34 @@ function or({ id: e, actions: t, onOpen: n }) {
 }
 function sr({ summary: e, actions: t }) {
 	let n = z(e);
-	return S("section", {
+	return k("section", {
 		class: "contact-section",
 		children: [
-			S("div", {
+			k("div", {
 				class: "row who",
-				children: [S(P, {
+				children: [k(o, {
 					name: n,
 					class: "big"
-				}), S("div", {
+				}), k("div", {
 					class: "grow",
-					children: [S("h2", {
+					children: [k("h2", {
 						dir: "auto",
 						children: n
-					}), S("p", {
+					}), k("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(i).join(", ")
+						children: e.names.slice(1).map(A).join(", ")
 					})]
 				})]
 			}),
-			S("div", {
+			k("div", {
 				class: "contact-actions",
 				children: t
 			}),
-			S("dl", {
+			k("dl", {
 				class: "facts",
-				children: S(Q, { identifiers: e.identifiers })
+				children: k(Q, { identifiers: e.identifiers })
 			}),
-			S("p", {
+			k("p", {
 				class: "small-text soft",
 				children: L("summaryOnly")
 			})

@@ -1,8 +1,9 @@
-import { $ as e, $n as t, A as n, An as r, At as i, B as a, Bn as o, Cn as s, Ct as c, D as l, Dt as u, En as d, F as f, Fn as p, G as m, Gn as h, Gt as g, H as _, Hn as v, Ht as y, I as b, In as x, It as S, J as ee, Jn as C, Jt as w, K as te, Kt as T, L as ne, Lt as E, M as re, Mn as ie, Nn as ae, O as oe, P as se, Pn as D, Pt as ce, Q as le, Qn as O, Qt as ue, R as de, Rt as fe, Sn as k, T as pe, U as A, Un as me, Ut as he, V as ge, Vt as _e, Wn as et, Wt as tt, X as nt, Xn as rt, Xt as j, Y as it, Yn as at, Yt as ot, Z as M, Zn as st, Zt as N, _n as ct, a as lt, an as ut, ar as dt, at as ft, bn as pt, c as mt, cn as ht, cr as gt, ct as _t, d as en, dn as tn, er as P, et as nn, f as rn, fn as an, ft as on, g as sn, gn as cn, gt as F, h as ln, hn as I, ht as L, i as un, in as R, ir as z, it as dn, j as fn, jn as pn, jt as mn, k as hn, kt as gn, lt as _n, m as er, nn as B, nr as tr, nt as V, o as nr, on as rr, or as H, ot as ir, p as ar, q as or, qn as sr, qt as cr, r as lr, rn as ur, rt as U, s as dr, sn as fr, sr as W, tn as G, tr as K, tt as pr, u as mr, un as hr, ut as gr, v as _r, vt as ei, wt as ti, y as ni, yn as ri, z as ii, zn as ai, zt as oi } from "./shared.js";
-import { _ as si, a as ci, c as li, d as ui, f as di, g as fi, h as pi, l as mi, m as hi, n as gi, o as _i, p as ea, r as ta, s as na, t as ra, u as ia, v as q, y as aa } from "./channels.js";
-import { a as oa, c as sa, i as ca, n as la, o as ua, r as da, s as fa, t as pa } from "./contacts.js";
+import { A as e, An as t, At as n, Bn as r, Bt as i, C as a, Cn as o, Ct as s, D as c, Dn as l, E as u, En as d, Et as f, F as p, Fn as m, Ft as h, G as g, Gt as _, H as v, I as y, It as b, Jt as x, Kt as S, L as C, M as w, Mn as T, Mt as E, N as ee, Nt as D, O as te, On as O, Pn as k, Pt as ne, Qt as re, Rn as A, S as ie, St as ae, T as oe, Tn as se, Tt as j, U as M, Vt as ce, Wt as N, X as le, Yt as ue, Z as de, Zt as P, _t as fe, a as pe, an as me, at as he, b as ge, bn as _e, bt as et, c as tt, cn as nt, ct as rt, d as it, dn as F, dt as at, f as ot, ft as st, g as ct, gt as lt, h as ut, hn as dt, ht as ft, it as pt, j as mt, jn as I, jt as ht, k as L, kn as R, kt as z, l as gt, ln as B, mn as _t, o as en, on as tn, p as nn, pt as rn, rt as an, s as on, sn, tn as cn, tt as ln, un, ut as dn, v as fn, vn as pn, vt as mn, w as hn, wn as V, wt as H, x as gn, xn as U, xt as _n, y as er, yn as tr, yt as nr, z as rr, zn as W, zt as ir } from "./shared.js";
+import { _ as ar, a as or, c as sr, d as cr, f as lr, g as ur, h as dr, l as fr, m as pr, n as mr, o as hr, p as gr, r as _r, s as ei, t as ti, u as ni, v as G, y as ri } from "./channels.js";
+import { a as ii, c as ai, i as oi, n as si, o as ci, r as li, s as ui, t as di } from "./contacts.js";
+import { A as fi, C as pi, D as mi, O as hi, S as gi, T as _i, _ as ea, a as ta, c as na, g as ra, i as ia, j as aa, k as oa, m as sa, n as ca, r as la, s as ua, t as da, v as fa, w as pa, x as ma, y as ha } from "./talk.js";
 // src/desk/i18n.ts
-var J = et({
+var K = _e({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -249,7 +250,7 @@ var J = et({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => me(() => import("./desk-de.js"), [], import.meta.url) }), Y = (e) => e || J("customer.unknown"), ma = {
+}, { de: () => tr(() => import("./desk-de.js"), [], import.meta.url) }), q = (e) => e || K("customer.unknown"), J = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -268,174 +269,174 @@ var J = et({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, ha = [
+}, ga = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], ga = new ri("localStorage", "holdfast.desk."), _a = P(ga.get("keys") ?? {}), X = (e) => _a.value[e] ?? ma[e];
-function eo(e, t) {
-	let n = Object.keys(ma);
-	if (t && n.some((n) => n !== e && X(n) === t)) return !1;
-	let { [e]: r, ...i } = _a.value;
-	return _a.value = t && t !== ma[e] ? {
+], _a = new x("localStorage", "holdfast.desk."), eo = t(_a.get("keys") ?? {}), Y = (e) => eo.value[e] ?? J[e];
+function to(e, t) {
+	let n = Object.keys(J);
+	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
+	let { [e]: r, ...i } = eo.value;
+	return eo.value = t && t !== J[e] ? {
 		...i,
 		[e]: t
-	} : i, ga.set("keys", _a.value), !0;
+	} : i, _a.set("keys", eo.value), !0;
 }
-var to = {
+var no = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function no({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function ro({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = to[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = no[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function ro(e) {
-	let t = no(e);
+function io(e) {
+	let t = ro(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(ma).find((e) => X(e) === t);
+	let r = Object.keys(J).find((e) => Y(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function io({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return J("why.preferred");
-	let i = ht(r);
+function ao({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return K("why.preferred");
+	let i = b(r);
 	return [
-		t > 1 ? J("why.first", {
+		t > 1 ? K("why.first", {
 			count: t,
-			idle: x(n)
-		}) : J("why.only"),
-		i && J("why.skills", { skills: i }),
-		e > 1 && J("why.expanded", { tier: e })
+			idle: F(n)
+		}) : K("why.only"),
+		i && K("why.skills", { skills: i }),
+		e > 1 && K("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function ao({ mode: e, from: t, nick: n }, r) {
-	return e ? J(`offer.${e}`, { name: t ? h(N(t)) : J("offer.colleague") }) : J(r, { name: r === "title.offer" ? Y(n) : h(Y(n)) });
+function oo({ mode: e, from: t, nick: n }, r) {
+	return e ? K(`offer.${e}`, { name: t ? U(j(t)) : K("offer.colleague") }) : K(r, { name: r === "title.offer" ? q(n) : U(q(n)) });
 }
-function oo({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: l = [], deadline: u, heard: d, mode: f, reasons: p, channel: m } = e, g = e.note || e.summary || e.first, _ = Date.parse(u), v = Math.max(0, Math.ceil((_ - M.value) / 1e3)), y = Y(i), b = [a && fr(a), R(o)].filter((e, t, n) => e && n.indexOf(e) === t), S = l.map(N).join(", "), ee = j("span", {
+function so({ offer: e, rings: t, onAccept: n, onDecline: r }) {
+	let { nick: i, service: a, queue: o, since: s, afterwards: l, agents: d = [], deadline: f, heard: p, mode: m, reasons: g, channel: _ } = e, v = e.note || e.summary || e.first, y = Date.parse(f), b = Math.max(0, Math.ceil((y - u.value) / 1e3)), x = q(i), S = [a && h(a), E(o)].filter((e, t, n) => e && n.indexOf(e) === t), C = d.map(j).join(", "), w = H("span", {
 		class: "left",
-		children: [v, j("span", {
+		children: [b, H("span", {
 			class: "unseen",
-			children: [" ", J("offer.left")]
+			children: [" ", K("offer.left")]
 		})]
-	}), C = j("div", {
+	}), T = H("div", {
 		class: "tide",
-		style: { "--t": (_ - M.value) / Math.max(1, _ - d) }
+		style: { "--t": (y - u.value) / Math.max(1, y - p) }
 	});
-	return t ? j("li", {
-		class: `offer rings ${f || p ? "explained" : ""}`,
+	return t ? H("li", {
+		class: `offer rings ${m || g ? "explained" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			j("div", {
+			H("div", {
 				class: "row",
-				children: [j("div", {
+				children: [H("div", {
 					class: "grow",
-					children: [j("b", {
+					children: [H("b", {
 						dir: "auto",
-						children: y
-					}), j("p", {
+						children: x
+					}), H("p", {
 						class: "row small-text soft",
-						children: [m ? j(q, { channel: m }) : j(w, { size: "small" }), j("span", {
+						children: [_ ? H(G, { channel: _ }) : H(ae, { size: "small" }), H("span", {
 							class: "cut",
-							children: b.join(", ")
+							children: S.join(", ")
 						})]
 					})]
-				}), ee]
+				}), w]
 			}),
-			f && j("b", { children: ao(e, "title.offer") }),
-			g && j("p", {
+			m && H("b", { children: oo(e, "title.offer") }),
+			v && H("p", {
 				class: "first",
 				dir: "auto",
-				title: g,
-				children: g
+				title: v,
+				children: v
 			}),
-			c && j("p", {
+			l && H("p", {
 				class: "small-text",
-				children: J("offer.afterwards")
+				children: K("offer.afterwards")
 			}),
-			!c && !f && (s || S) && j("p", {
+			!l && !m && (s || C) && H("p", {
 				class: "small-text soft",
 				children: [
-					s && J("offer.waits", { time: x(le(s)) }),
+					s && K("offer.waits", { time: F(c(s)) }),
 					" ",
-					S && J("offer.before", { names: h(S) })
+					C && K("offer.before", { names: U(C) })
 				]
 			}),
-			p && !f && j("p", {
+			g && !m && H("p", {
 				class: "small-text soft why-me",
 				children: [
-					j("b", { children: J("why.title") }),
+					H("b", { children: K("why.title") }),
 					" ",
-					io(p)
+					ao(g)
 				]
 			}),
-			j("div", {
+			H("div", {
 				class: "row",
-				children: [j(V, {
+				children: [H(L, {
 					primary: !0,
 					class: "grow",
 					onClick: n,
 					children: [
-						J("offer.accept"),
+						K("offer.accept"),
 						" ",
-						j("kbd", { children: X("accept") })
+						H("kbd", { children: Y("accept") })
 					]
-				}), j(V, {
+				}), H(L, {
 					onClick: r,
-					children: J("offer.decline")
+					children: K("offer.decline")
 				})]
 			}),
-			C
+			T
 		]
-	}) : j("li", {
+	}) : H("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			j("b", {
+			H("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [b.join(", "), g].filter(Boolean).join("\n"),
-				children: f ? `${J(`invite.${f}`)}: ${y}` : y
+				title: [S.join(", "), v].filter(Boolean).join("\n"),
+				children: m ? `${K(`invite.${m}`)}: ${x}` : x
 			}),
-			j(q, {
-				channel: m,
+			H(G, {
+				channel: _,
 				bare: !0
 			}),
-			ee,
-			j(V, {
+			w,
+			H(L, {
 				small: !0,
-				"aria-label": J("offer.acceptWhom", { name: y }),
+				"aria-label": K("offer.acceptWhom", { name: x }),
 				onClick: n,
-				children: J("offer.accept")
+				children: K("offer.accept")
 			}),
-			j(V, {
+			H(L, {
 				bare: !0,
 				small: !0,
-				iconLabel: J("offer.declineWhom", { name: y }),
-				icon: F,
+				iconLabel: K("offer.declineWhom", { name: x }),
+				icon: M,
 				onClick: r
 			}),
-			C
+			T
 		]
 	});
 }
-function so(e, t, n) {
+function co(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -465,7 +466,7 @@ function so(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var co = {
+var lo = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -495,13 +496,13 @@ var co = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, lo = (e) => e.overdue !== null && Z(e);
-function uo(e, t, n) {
+}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, uo = (e) => e.overdue !== null && X(e);
+function fo(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...co,
+				...lo,
 				service: e,
 				channel: n,
 				unit: o,
@@ -512,22 +513,22 @@ function uo(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return go(e, t.party, n);
-		case "left": return _o(e, t, n);
+		case "joined": return _o(e, t.party, n);
+		case "left": return es(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: rs(e.here, t.party, { away: t.type === "away" })
+			here: is(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return es(e, t);
-		case "notice": return ns(e, t);
-		case "attachment_pending": return es(e, {
+		case "message": return ts(e, t);
+		case "notice": return rs(e, t);
+		case "attachment_pending": return ts(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return po(e, t.of, t.text);
-		case "message_deleted": return po(e, t.of, "");
+		case "message_edited": return mo(e, t.of, t.text);
+		case "message_deleted": return mo(e, t.of, "");
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -539,7 +540,7 @@ function uo(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: is(e.data, t.set, t.removed)
+			data: as(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -553,7 +554,7 @@ function uo(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return mo(e, t, n);
+		case "assigned": return ho(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -575,9 +576,9 @@ function uo(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? fo(r, t.at) : r;
+			return t.agent === n ? po(r, t.at) : r;
 		}
-		case "stopped": return fo(e, t.at);
+		case "stopped": return po(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -587,24 +588,24 @@ function uo(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return ho(e, t, n);
+		case "reply_deadline_missed": return go(e, t, n);
 		default: return t.type, e;
 	}
 }
-var fo = (e, t) => e.phase === "done" ? e : {
+var po = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, po = (e, t, n) => e.last && e.last.seq === t ? {
+}, mo = (e, t, n) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
 		text: n
 	}
 } : e;
-function mo(e, t, n) {
+function ho(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -614,10 +615,10 @@ function mo(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function ho(e, t, n) {
+function go(e, t, n) {
 	let r = {
 		...e,
-		...so(e, t, n)
+		...co(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -626,9 +627,9 @@ function ho(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? fo(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? po(r, t.at) : r;
 }
-function go(e, t, n) {
+function _o(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -646,17 +647,17 @@ function go(e, t, n) {
 		here: r
 	};
 }
-function _o(e, { party: t, reason: n, at: r }, i) {
+function es(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? fo(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? po(o, r) : o;
 }
-function es(e, t) {
-	let n = ts(e, t);
+function ts(e, t) {
+	let n = ns(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -674,7 +675,7 @@ function es(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function ts(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+function ns(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
 	if (a !== void 0 && a !== "all") return e;
 	let s = e.here.get(n), c = {
 		...e,
@@ -695,37 +696,37 @@ function ts(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) 
 		overdue: null
 	} : e;
 }
-function ns(e, t) {
+function rs(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : po(e, t.attachment, t.name);
-	if (t.kind === "file") return es(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : mo(e, t.attachment, t.name);
+	if (t.kind === "file") return ts(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return fn(t) ? {
+	if (t.kind !== "nick") return ct(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = rs(e.here, n, { nick: r });
+	let { nick: r } = t, i = is(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function rs(e, t, n) {
+function is(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function is(e, t = {}, n = []) {
+function as(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -734,51 +735,51 @@ function is(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var as = P(document.hasFocus()), os = () => {
-	as.value = document.hasFocus();
+var os = t(document.hasFocus()), ss = () => {
+	os.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, os);
-document.addEventListener("visibilitychange", os);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ss);
+document.addEventListener("visibilitychange", ss);
 // src/desk/alarm/bell.ts
-var ss = 3, cs = 120, ls = [[659, 0], [880, .16]], us = P(!1), Q = null;
-function ds() {
-	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
-	let { state: e } = Q;
-	Q.resume().then(() => {
-		us.value = !1;
-	}), us.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var cs = 3, ls = 120, us = [[659, 0], [880, .16]], ds = t(!1), Z = null;
+function fs() {
+	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
+	let { state: e } = Z;
+	Z.resume().then(() => {
+		ds.value = !1;
+	}), ds.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function fs(e, t, n) {
-	if (!Q) return null;
-	let r = Q.createOscillator(), i = Q.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
+function ps(e, t, n) {
+	if (!Z) return null;
+	let r = Z.createOscillator(), i = Z.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
 }
-function ps(e, t) {
-	ds();
-	let n = Q?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), cs); i += ss) for (let [e, a] of ls) r.push(fs(n + i + a, e, t));
+function ms(e, t) {
+	fs();
+	let n = Z?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), ls); i += cs) for (let [e, a] of us) r.push(ps(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function ms(e) {
-	ds(), fs(Q?.currentTime ?? 0, 587, e / 2);
+function hs(e) {
+	fs(), ps(Z?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var hs = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${ot}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, gs = {
-	calm: hs("#0b5f74", "#fff"),
-	unread: hs("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: hs("#d23a2b", "#fff")
+var gs = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${s}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, _s = {
+	calm: gs("#0b5f74", "#fff"),
+	unread: gs("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: gs("#d23a2b", "#fff")
 };
-function _s(e, t) {
+function ec(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== gs[e] && (n.href = gs[e]);
+	n && n.href !== _s[e] && (n.href = _s[e]);
 }
 // src/desk/alarm/tabs.ts
-var ec = class {
+var tc = class {
 	constructor(e) {
-		k(this, "isFirst", !navigator.locks), k(this, "id", d()), k(this, "looked", new Set()), k(this, "channel", void 0), k(this, "ended", new AbortController());
+		P(this, "isFirst", !navigator.locks), P(this, "id", cn()), P(this, "looked", new Set()), P(this, "channel", void 0), P(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -800,52 +801,52 @@ var ec = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, tc = 1e4, nc = new ri("localStorage", "holdfast.desk."), rc = {
+}, nc = 1e4, rc = new x("localStorage", "holdfast.desk."), ic = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = P(nc.get("loudness") ?? "full");
-function ic() {
+}, Q = t(rc.get("loudness") ?? "full");
+function ac() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function ac(e) {
-	let n = new ec(e.agent), r = new Map(), i = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ds, { signal: i.signal });
-	let a = (t) => {
-		let r = (Date.parse(t.deadline) - e.time()) / 1e3, i = n.isFirst ? ps(r, rc[$.peek()]) : () => {}, a = n.isFirst && !n.isLookedAt ? oc(t) : null;
+function oc(e) {
+	let t = new tc(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, fs, { signal: r.signal });
+	let i = (n) => {
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ms(r, ic[Q.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? sc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, o = t(() => {
+	}, a = R(() => {
 		let t = e.offers.value;
-		for (let e of t) r.has(e.reservation) || r.set(e.reservation, a(e));
-		for (let [e, n] of r) t.some((t) => t.reservation === e) || (n(), r.delete(e));
-	}), s = O(() => [...e.conversations.value.values()].filter((t) => !as.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = t(() => {
-		let t = s.value;
-		t > c && e.isSettled && n.isFirst && Date.now() - l > tc && (l = Date.now(), ms(rc[$.peek()])), c = t;
-	}), d = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => lo(e.value)).length), f = d.peek(), p = t(() => {
-		d.value > f && e.isSettled && n.isFirst && ms(rc[$.peek()]), f = d.value;
-	}), m = t(() => {
+		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
+		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
+	}), o = O(() => [...e.conversations.value.values()].filter((t) => !os.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = R(() => {
+		let n = o.value;
+		n > s && e.isSettled && t.isFirst && Date.now() - c > nc && (c = Date.now(), hs(ic[Q.peek()])), s = n;
+	}), u = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), d = u.peek(), f = R(() => {
+		u.value > d && e.isSettled && t.isFirst && hs(ic[Q.peek()]), d = u.value;
+	}), p = R(() => {
 		let [t] = e.offers.value;
-		if (t) return _s("rings", ao(t, "title.offer"));
-		let n = s.value;
-		_s(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
+		if (t) return ec("rings", oo(t, "title.offer"));
+		let n = o.value;
+		ec(n ? "unread" : "calm", n ? K("title.unread", { count: n }) : K("title.calm"));
 	});
 	return () => {
 		for (let e of [
-			o,
-			u,
+			a,
+			l,
+			f,
 			p,
-			m,
-			...r.values()
+			...n.values()
 		]) e();
-		i.abort(), n.stop();
+		r.abort(), t.stop();
 	};
 }
-function oc(e) {
+function sc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = ao(e, "notify.offer");
+	let i = oo(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -857,13 +858,13 @@ function oc(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var sc = [
+var cc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function cc(e) {
+function lc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -871,89 +872,89 @@ function cc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? J(t[e]) : e;
+	return Object.hasOwn(t, e) ? K(t[e]) : e;
 }
-var lc = () => G.value?.reasons.length ? G.value.reasons : sc;
-function uc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${cc(n.reason)}` : ""}`;
-	return j("header", { children: [
-		j("span", {
+var uc = () => z.value?.reasons.length ? z.value.reasons : cc;
+function dc({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? K("own.ready") : K("own.notReady")}${!i && n?.reason && !r ? `: ${lc(n.reason)}` : ""}`;
+	return H("header", { children: [
+		H("span", {
 			class: "own",
-			children: [j(V, {
+			children: [H(L, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": i,
-				title: J(i ? "own.rest" : "own.go"),
+				title: K(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					ic(), e.go(i ? "not_ready" : "ready");
+					ac(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [j("span", { class: `dot ${i && a ? "on" : ""}` }), j("span", {
+				children: [H("span", { class: `dot ${i && a ? "on" : ""}` }), H("span", {
 					class: "cut",
-					children: a || !n ? j("b", { children: o }) : J("own.unsure", { state: o })
+					children: a || !n ? H("b", { children: o }) : K("own.unsure", { state: o })
 				})]
-			}), j(ln, {
-				label: J("own.menu"),
-				icon: ei,
-				children: [j(V, {
+			}), H(ot, {
+				label: K("own.menu"),
+				icon: g,
+				children: [H(L, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: J("own.ready")
-				}), lc().map((t) => j(V, {
+					children: K("own.ready")
+				}), uc().map((t) => H(L, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						J("own.notReady"),
+						K("own.notReady"),
 						": ",
-						cc(t)
+						lc(t)
 					]
 				}, t))]
 			})]
 		}),
-		j("span", { class: "grow" }),
-		j(V, {
+		H("span", { class: "grow" }),
+		H(L, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: E,
+			icon: at,
 			onClick: t,
-			children: [j("span", {
+			children: [H("span", {
 				class: "unseen",
-				children: J("commands.title")
-			}), j("kbd", { children: X("commands") })]
+				children: K("commands.title")
+			}), H("kbd", { children: Y("commands") })]
 		})
 	] });
 }
-function dc({ desk: e }) {
+function fc({ desk: e }) {
 	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : j("div", {
+	return t !== "not_ready" || n !== "no_answer" ? null : H("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [j("p", { children: J("own.noAnswer") }), j(V, {
+		children: [H("p", { children: K("own.noAnswer") }), H(L, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: J("own.go")
+			children: K("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var fc = "agent ", pc = "queue ", mc = "step ";
-function hc(e) {
-	let { value: t } = G;
+var pc = "agent ", mc = "queue ", hc = "step ";
+function gc(e) {
+	let { value: t } = z;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: pc + e,
-		label: R(e),
-		group: J("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== I.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: fc + e,
-		label: t || e,
-		hint: [t && t !== e && e, n.map(R).join(", ")].filter(Boolean).join(" · "),
-		group: J("transfer.colleague")
-	})), i = (rr(e)?.steps ?? []).map(({ step: e, title: t }) => ({
 		value: mc + e,
+		label: E(e),
+		group: K("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== N.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: pc + e,
+		label: t || e,
+		hint: [t && t !== e && e, n.map(E).join(", ")].filter(Boolean).join(" · "),
+		group: K("transfer.colleague")
+	})), i = (ne(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: hc + e,
 		label: t,
-		group: J("transfer.step")
+		group: K("transfer.step")
 	}));
 	return [
 		...n,
@@ -961,150 +962,150 @@ function hc(e) {
 		...r
 	];
 }
-var gc = "transfer";
-function _c({ one: e }) {
-	let t = C(""), n = C(""), r = e.draft("transfer"), i = C(!0), a = hc(e.facts.value.service), o = a.some(({ value: e }) => e.startsWith(mc)), s = (o) => {
-		let s = new FormData(o), c = String(s.get("target") ?? "").trim(), l = ar(a, c) ?? a.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (a.length && !l) {
-			let e = a.map(({ label: e }) => h(e)).slice(0, 8);
-			n.value = J("transfer.unknown", {
-				name: h(c),
+var _c = "transfer";
+function el({ one: t }) {
+	let n = V(""), r = V(""), i = t.draft("transfer"), a = V(!0), o = gc(t.facts.value.service), s = o.some(({ value: e }) => e.startsWith(hc)), c = (e) => {
+		let s = new FormData(e), c = String(s.get("target") ?? "").trim(), l = ta(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (o.length && !l) {
+			let e = o.map(({ label: e }) => U(e)).slice(0, 8);
+			r.value = K("transfer.unknown", {
+				name: U(c),
 				names: e.join(", ")
 			});
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(mc) ? {
+			return e.startsWith(hc) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(fc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(l?.value ?? `${s.get("kind")} ${c}`, i.value);
-		e.forget("transfer"), r.value.trim() && e.model.thread.post({
+			} : e.startsWith(pc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(l?.value ?? `${s.get("kind")} ${c}`, a.value);
+		t.forget("transfer"), i.value.trim() && t.model.thread.post({
 			op: "note",
-			text: r.value.trim()
-		}), e.model.thread.post({
+			text: i.value.trim()
+		}), t.model.thread.post({
 			op: "transfer",
 			...u
-		}), r.value = "", t.value = "", n.value = "", o.closest("[popover]")?.hidePopover();
+		}), i.value = "", n.value = "", r.value = "", e.closest("[popover]")?.hidePopover();
 	};
-	return j(ln, {
-		id: gc,
-		label: J("transfer.go"),
-		icon: y,
+	return H(ot, {
+		id: _c,
+		label: K("transfer.go"),
+		icon: lt,
 		worded: !0,
 		form: !0,
-		children: j("form", {
+		children: H("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), s(e.currentTarget);
+				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!G.value && j(U, {
-					label: J("transfer.kind"),
+				!z.value && H(e, {
+					label: K("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: J("transfer.queue")
+						label: K("transfer.queue")
 					}, {
 						value: "agent",
-						label: J("transfer.colleague")
+						label: K("transfer.colleague")
 					}]
 				}),
-				j(en, {
+				H(la, {
 					name: "target",
-					label: J(o ? "transfer.toOrStep" : G.value ? "transfer.to" : "transfer.name"),
-					choices: a,
-					text: t.value,
+					label: K(s ? "transfer.toOrStep" : z.value ? "transfer.to" : "transfer.name"),
+					choices: o,
+					text: n.value,
 					onText: (e) => {
-						t.value = e, n.value = "";
+						n.value = e, r.value = "";
 					},
-					trouble: n.value
+					trouble: r.value
 				}),
-				ar(a, t.value)?.value.startsWith(mc) && j("label", {
+				ta(o, n.value)?.value.startsWith(hc) && H("label", {
 					class: "row",
-					children: [j("input", {
+					children: [H("input", {
 						type: "checkbox",
-						checked: i.value,
-						onChange: ({ currentTarget: e }) => i.value = e.checked
-					}), J("transfer.return")]
+						checked: a.value,
+						onChange: ({ currentTarget: e }) => a.value = e.checked
+					}), K("transfer.return")]
 				}),
-				j(U, {
-					label: J("transfer.note"),
+				H(e, {
+					label: K("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: r.value,
-					onInput: ({ currentTarget: e }) => r.value = e.value
+					value: i.value,
+					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				j(V, {
+				H(L, {
 					type: "submit",
 					primary: !0,
-					children: J("transfer.go")
+					children: K("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var el = "finish";
-function tl({ one: e, hidden: t }) {
-	let { service: n, disposition: r } = e.facts.value, i = C(""), a = function(e) {
-		return (G.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var tl = "finish";
+function nl({ one: t, hidden: n }) {
+	let { service: r, disposition: i } = t.facts.value, a = V(""), o = function(e) {
+		return (z.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: ut(e)
+			label: D(e)
 		}));
-	}(n), o = e.draft("result"), s = e.draft("finish"), c = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), l = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ar(a, n);
-		if (n && a.length && !r) {
-			let e = a.map(({ label: e }) => h(e)).slice(0, 8);
-			i.value = J("finish.unknown", {
-				name: h(n),
+	}(r), s = t.draft("result"), c = t.draft("finish"), l = t.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (e) => {
+		let n = String(new FormData(e).get("disposition") ?? "").trim(), r = ta(o, n);
+		if (n && o.length && !r) {
+			let e = o.map(({ label: e }) => U(e)).slice(0, 8);
+			a.value = K("finish.unknown", {
+				name: U(n),
 				names: e.join(", ")
 			});
 			return;
 		}
-		e.forget("conclude");
-		let o = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
-		e.model.thread.post({
+		t.forget("conclude");
+		let i = r?.value ?? n, s = String(new FormData(e).get("note") ?? "").trim();
+		t.model.thread.post({
 			op: "conclude",
-			...o ? { disposition: o } : {},
+			...i ? { disposition: i } : {},
 			...s ? { note: s } : {}
 		});
 	};
-	return j("section", {
-		hidden: t,
-		children: [j("h2", { children: J("finish.title") }), j("form", {
-			id: el,
+	return H("section", {
+		hidden: n,
+		children: [H("h2", { children: K("finish.title") }), H("form", {
+			id: tl,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				j(en, {
+				H(la, {
 					name: "disposition",
-					label: J("finish.result"),
-					choices: a,
-					text: o.value,
-					hint: r && ut(r),
+					label: K("finish.result"),
+					choices: o,
+					text: s.value,
+					hint: i && D(i),
 					onText: (e) => {
-						o.value = e, i.value = "";
+						s.value = e, a.value = "";
 					},
-					trouble: i.value
+					trouble: a.value
 				}),
-				j(U, {
-					label: J("finish.note"),
+				H(e, {
+					label: K("finish.note"),
 					name: "note",
 					lines: 2,
-					value: s.value,
-					onInput: ({ currentTarget: e }) => s.value = e.value
+					value: c.value,
+					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				j(V, {
+				H(L, {
 					type: "submit",
-					icon: on,
-					disabled: c,
+					icon: rr,
+					disabled: l,
 					children: [
-						c ? v("talk.sending") : J("finish.go"),
+						l ? pn("talk.sending") : K("finish.go"),
 						" ",
-						j("kbd", { children: X("finish") })
+						H("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -1112,10 +1113,10 @@ function tl({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function nl(e, { consult: t, mode: n, agent: r }) {
+function rl(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: J(`colleague.${e}Whom`, { name: N(r) }),
+		label: K(`colleague.${e}Whom`, { name: j(r) }),
 		run: t
 	});
 	return [
@@ -1134,237 +1135,237 @@ function nl(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function rl({ one: e, consult: t }) {
+function il({ one: e, consult: t }) {
 	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return j("div", {
+	return H("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": N(t.agent),
-		children: nl(e, t).map(({ name: e, label: t, run: r }) => j(V, {
+		"aria-label": j(t.agent),
+		children: rl(e, t).map(({ name: e, label: t, run: r }) => H(L, {
 			small: !0,
 			title: t,
 			disabled: n,
 			onClick: r,
-			children: J(`colleague.${e}`)
+			children: K(`colleague.${e}`)
 		}, e))
 	});
 }
-function il({ one: e, consult: { consult: t, mode: n, target: r } }) {
-	let i = ni(r);
-	return j("li", { children: [
-		j(pr, { icon: L }),
-		j("span", {
+function al({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = na(r);
+	return H("li", { children: [
+		H(te, { icon: v }),
+		H("span", {
 			class: "grow cut",
 			children: i
 		}),
-		j("span", {
+		H("span", {
 			class: "small-text soft",
-			children: J(`people.invited.${n}`)
+			children: K(`people.invited.${n}`)
 		}),
-		Z(e.facts.value) && j(V, {
+		X(e.facts.value) && H(L, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("colleague.cancelWhom", { name: i }),
+			"aria-label": K("colleague.cancelWhom", { name: i }),
 			onClick: () => e.request({
 				op: "end_consult",
 				consult: t
 			}),
-			children: J("notes.later")
+			children: K("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var al = 10;
-function ol(e) {
-	let t = G.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var ol = 10;
+function sl(e) {
+	let t = z.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function sl({ desk: e }) {
-	let t = ol(e);
-	return j(W, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = J("pull.title", { queue: R(n) });
-		return j("section", {
+function cl({ desk: e }) {
+	let t = sl(e);
+	return H(W, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = K("pull.title", { queue: E(n) });
+		return H("section", {
 			"aria-label": i,
-			children: [j("h2", { children: [
-				j("b", { children: i }),
+			children: [H("h2", { children: [
+				H("b", { children: i }),
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && j("span", { children: J("list.longest") })
-			] }), j("ul", { children: r.slice(0, al).map((t) => j(cl, {
+				r.length > 1 && H("span", { children: K("list.longest") })
+			] }), H("ul", { children: r.slice(0, ol).map((t) => H(ll, {
 				desk: e,
 				row: t
 			}, t.session)) })]
 		}, n);
 	}) });
 }
-function cl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
-	let o = Y(n);
-	return j("li", {
+function ll({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+	let o = q(n);
+	return H("li", {
 		class: "takeable",
-		children: [j("div", {
+		children: [H("div", {
 			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				j(L, {}),
-				j("span", {
+				H(v, {}),
+				H("span", {
 					class: "name",
 					children: [
-						j("b", {
+						H("b", {
 							class: "cut",
 							dir: "auto",
 							children: o
 						}),
-						j(q, {
+						H(G, {
 							channel: a,
 							bare: !0
 						}),
-						i && j("span", {
+						i && H("span", {
 							class: "overdue",
-							children: J("line.overdue")
+							children: K("line.overdue")
 						})
 					]
 				}),
-				j("span", {
+				H("span", {
 					class: "time",
-					children: x(le(r))
+					children: F(c(r))
 				})
 			]
-		}), j(V, {
+		}), H(L, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("pull.takeWhom", { name: o }),
+			"aria-label": K("pull.takeWhom", { name: o }),
 			disabled: e.pulling.value.has(t),
 			onClick: () => void e.pull(t),
-			children: J("pull.take")
+			children: K("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var ll = ({ state: e }) => e === "signed_out";
-function ul(e, { unit: t, here: n }, r) {
+var ul = ({ state: e }) => e === "signed_out";
+function dl(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !ll(e)).map(dl),
+		...a.filter((e) => !ul(e)).map(fl),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: R(e),
-				hint: J("transfer.queue"),
+				label: E(e),
+				hint: K("transfer.queue"),
 				target: { queue: e },
-				status: J("invite.available", { count: n }),
+				status: K("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(ll).map(dl)
+		...a.filter(ul).map(fl)
 	];
 }
-function dl(e) {
+function fl(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [ht(r), i.map(R).join(", ")].filter(Boolean).join(" · "),
+		hint: [b(r), i.map(E).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: fl(e),
-		disabled: ll(e)
+		status: pl(e),
+		disabled: ul(e)
 	};
 }
-function fl({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
+function pl({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? K("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${K(e === "ready" ? "own.ready" : "own.notReady")} · ${K("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function pl(e) {
-	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : A(e);
+function ml(e) {
+	return e.code === "not_signed_in" ? K("invite.notSignedIn") : e.code === "at_capacity" ? K("invite.atCapacity") : ie(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var ml = ["consult", "conference"], hl = 50, gl = 3e3;
-function _l({ one: e, onClose: t }) {
-	let n = C(""), r = C(""), i = C("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = ge(pl);
-	H(() => {
-		ur();
-		let e = setInterval(ur, gl);
+var hl = ["consult", "conference"], gl = 50, _l = 3e3;
+function eu({ one: t, onClose: n }) {
+	let r = V(""), i = V(""), a = V("consult"), o = t.draft("invite"), { busy: s, error: c, run: l } = ge(ml);
+	A(() => {
+		ht();
+		let e = setInterval(ht, _l);
 		return () => clearInterval(e);
 	}, []);
-	let l = e.facts.value, u = rn(ul(G.value, l, I.value?.agent ?? ""), n.value).slice(0, hl), f = u.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? f[0] : void 0), g = async ({ target: n }) => {
+	let u = t.facts.value, d = ia(dl(z.value, u, N.value?.agent ?? ""), r.value).slice(0, gl), f = d.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? f[0] : void 0), m = async ({ target: e }) => {
 		let r = {
-			id: d(),
-			...n,
-			mode: i.value,
-			...a.value.trim() ? { note: a.value.trim() } : {}
+			id: cn(),
+			...e,
+			mode: a.value,
+			...o.value.trim() ? { note: o.value.trim() } : {}
 		};
-		await c(() => cn("POST /v1/sessions/{session}/consults", {
-			path: { session: e.session },
+		await l(() => _("POST /v1/sessions/{session}/consults", {
+			path: { session: t.session },
 			body: r
-		})) && (a.value = "", t());
+		})) && (o.value = "", n());
 	};
-	return j(m, {
-		title: J("invite.long"),
-		action: J("invite.go"),
-		disabled: !p || o.value,
-		error: s.value,
-		onSubmit: () => p && void g(p),
-		onClose: t,
+	return H(mi, {
+		title: K("invite.long"),
+		action: K("invite.go"),
+		disabled: !p || s.value,
+		error: c.value,
+		onSubmit: () => p && void m(p),
+		onClose: n,
 		children: [
-			j(U, {
-				label: J("invite.find"),
+			H(e, {
+				label: K("invite.find"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => n.value = e.value
+				onInput: ({ currentTarget: e }) => r.value = e.value
 			}),
-			j("fieldset", {
+			H("fieldset", {
 				class: "options",
-				children: [j("legend", {
+				children: [H("legend", {
 					class: "unseen",
-					children: J("invite.whom")
-				}), j("div", {
+					children: K("invite.whom")
+				}), H("div", {
 					class: "scrolls",
-					children: [u.map((e) => j(te, {
+					children: [d.map((e) => H(hi, {
 						name: "invitee",
 						value: e.value,
 						checked: e === p,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
-						onSelect: () => r.value = e.value,
+						onSelect: () => i.value = e.value,
 						children: e.label
-					}, e.value)), u.length === 0 && j("p", {
+					}, e.value)), d.length === 0 && H("p", {
 						class: "soft",
-						children: pn("choose.none")
+						children: tn("choose.none")
 					})]
 				})]
 			}),
-			j("fieldset", {
+			H("fieldset", {
 				class: "options",
-				children: [j("legend", { children: J("invite.mode") }), ml.map((e) => j(te, {
+				children: [H("legend", { children: K("invite.mode") }), hl.map((e) => H(hi, {
 					name: "mode",
 					value: e,
-					checked: i.value === e,
-					detail: J(`invite.${e}Hint`, { name: h(Y(l.nick)) }),
-					onSelect: () => i.value = e,
-					children: J(`invite.${e}`)
+					checked: a.value === e,
+					detail: K(`invite.${e}Hint`, { name: U(q(u.nick)) }),
+					onSelect: () => a.value = e,
+					children: K(`invite.${e}`)
 				}, e))]
 			}),
-			j(U, {
-				label: J("invite.note"),
+			H(e, {
+				label: K("invite.note"),
 				lines: 2,
-				value: a.value,
-				onInput: ({ currentTarget: e }) => a.value = e.value
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/presets.ts
-var eu = 36e5, tu = 8, nu = 720 * eu;
-function ru(e) {
-	let t = new Date(e + 2 * eu - 1).setMinutes(0, 0, 0), n = (t) => {
+var tu = 36e5, nu = 8, ru = 720 * tu;
+function iu(e) {
+	let t = new Date(e + 2 * tu - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(tu, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(nu, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -1372,101 +1373,101 @@ function ru(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var iu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var au = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function au({ one: e }) {
+function ou({ one: e }) {
 	let t = e.isPending("park");
-	return j("section", {
+	return H("section", {
 		class: "park",
-		"aria-label": J("park.go"),
-		children: [j("p", {
+		"aria-label": K("park.go"),
+		children: [H("p", {
 			class: "small-text soft",
-			children: J("park.hint")
-		}), j("div", {
+			children: K("park.hint")
+		}), H("div", {
 			class: "row",
-			children: [ru(M.value).slice(0, 2).map((n, r) => j(V, {
+			children: [iu(u.value).slice(0, 2).map((n, r) => H(L, {
 				small: !0,
 				class: "grow",
 				disabled: t,
-				"aria-label": J("park.until", { due: D(n, M.value) }),
+				"aria-label": K("park.until", { due: B(n, u.value) }),
 				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: D(n, M.value)
-			}, r)), j(V, {
+				children: B(n, u.value)
+			}, r)), H(L, {
 				small: !0,
-				icon: gr,
-				iconLabel: J("park.options"),
+				icon: C,
+				iconLabel: K("park.options"),
 				onClick: () => e.dialog.value = "park"
 			})]
 		})]
 	});
 }
-function ou({ one: e, onClose: t }) {
-	let n = K(() => s.now(), []), r = (rr(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = C(iu(n + r)), a = e.draft("park"), o = tn.value.map(({ workbin: e }) => ({
+function su({ one: t, onClose: n }) {
+	let r = I(() => re.now(), []), a = (ne(t.facts.peek().service)?.park_for_s ?? 0) * 1e3, o = V(au(r + a)), s = t.draft("park"), c = i.value.map(({ workbin: e }) => ({
 		value: e,
-		label: hr(e)
+		label: ir(e)
 	}));
-	return j(m, {
-		title: J("park.long"),
-		action: J("park.go"),
-		onSubmit: (n) => {
-			let [r, o] = [String(n.get("workbin") ?? ""), a.value.trim()];
-			e.park({
-				due: new Date(i.value).toISOString(),
-				on_due: n.get("on_due"),
+	return H(mi, {
+		title: K("park.long"),
+		action: K("park.go"),
+		onSubmit: (e) => {
+			let [r, i] = [String(e.get("workbin") ?? ""), s.value.trim()];
+			t.park({
+				due: new Date(o.value).toISOString(),
+				on_due: e.get("on_due"),
 				...r ? { workbin: r } : {},
-				...o ? { note: o } : {}
-			}), t();
+				...i ? { note: i } : {}
+			}), n();
 		},
-		onClose: t,
+		onClose: n,
 		children: [
-			j(U, {
-				label: J("park.due"),
+			H(e, {
+				label: K("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: iu(n + 6e4),
-				max: iu(n + nu),
-				value: i.value,
-				onInput: ({ currentTarget: e }) => i.value = e.value
+				min: au(r + 6e4),
+				max: au(r + ru),
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
 			}),
-			j("div", {
+			H("div", {
 				class: "row presets",
-				children: ru(n).map((e, t) => j(V, {
+				children: iu(r).map((e, t) => H(L, {
 					small: !0,
-					onClick: () => i.value = iu(e),
-					children: D(e, n)
+					onClick: () => o.value = au(e),
+					children: B(e, r)
 				}, t))
 			}),
-			o.length > 0 && j(U, {
-				label: J("park.workbin"),
+			c.length > 0 && H(e, {
+				label: K("park.workbin"),
 				name: "workbin",
-				choices: o
+				choices: c
 			}),
-			j(U, {
-				label: J("park.onDue"),
+			H(e, {
+				label: K("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: J("park.route")
+					label: K("park.route")
 				}, {
 					value: "close",
-					label: J("park.close")
+					label: K("park.close")
 				}]
 			}),
-			j(U, {
-				label: J("park.note"),
+			H(e, {
+				label: K("park.note"),
 				lines: 2,
-				value: a.value,
-				onInput: ({ currentTarget: e }) => a.value = e.value
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/Thread.tsx
-var su = 5;
-async function cu(e, t) {
+var cu = 5;
+async function lu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < su && (i === 0 || r); i += 1) {
-		let i = await an("GET /v1/threads/{thread}", {
+	for (let i = 0; i < cu && (i === 0 || r); i += 1) {
+		let i = await ce("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1478,178 +1479,178 @@ async function cu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function lu({ one: e, thread: t }) {
-	let { data: n } = _(() => cu(t, e.session), e.session);
-	return n.value?.length ? j("nav", {
+function uu({ one: e, thread: t }) {
+	let { data: n } = gn(() => lu(t, e.session), e.session);
+	return n.value?.length ? H("nav", {
 		class: "thread row",
-		"aria-label": J("thread.title"),
-		children: [j("span", {
+		"aria-label": K("thread.title"),
+		children: [H("span", {
 			class: "small-text soft",
-			children: J("thread.title")
-		}), n.value.map((t) => j(V, {
+			children: K("thread.title")
+		}), n.value.map((t) => H(L, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 			onClick: () => e.past.value = t,
 			children: [
-				ai(t.started),
+				_t(t.started),
 				" ",
-				o(t.started)
+				dt(t.started)
 			]
 		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function uu({ desk: e, one: t, name: n, onFinish: r }) {
+function du({ desk: e, one: t, name: n, onFinish: r }) {
 	let { phase: i } = t.facts.value;
-	return i === "taking" ? j("p", {
+	return i === "taking" ? H("p", {
 		class: "done",
-		children: J("done.taking", { name: h(n) })
-	}) : i === "wrap-up" ? j("div", {
+		children: K("done.taking", { name: U(n) })
+	}) : i === "wrap-up" ? H("div", {
 		class: "done row",
-		children: [j("span", {
+		children: [H("span", {
 			class: "grow",
-			children: J("done.file")
-		}), j(V, {
+			children: K("done.file")
+		}), H(L, {
 			primary: !0,
 			class: "fold",
 			onClick: r,
-			children: J("finish.go")
+			children: K("finish.go")
 		})]
-	}) : j(du, {
+	}) : H(fu, {
 		desk: e,
 		one: t
 	});
 }
-function du({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? J("done.as", { result: h(ut(r)) }) : J("done.done"), c = z(null);
-	H(() => {
+function fu({ desk: e, one: { session: t, facts: n } }) {
+	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? K("done.as", { result: U(D(r)) }) : K("done.done"), c = k(null);
+	A(() => {
 		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
 	}, []);
 	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return j("div", {
+	return H("div", {
 		ref: c,
 		class: "done row",
 		children: [
-			j("span", {
+			H("span", {
 				class: "grow",
-				children: i ? J("done.parked", { due: D(i.due) }) : o ? J("workbin.wrote", { name: h(Y(a)) }) : s
+				children: i ? K("done.parked", { due: B(i.due) }) : o ? K("workbin.wrote", { name: U(q(a)) }) : s
 			}),
-			l && j(V, {
+			l && H(L, {
 				primary: !0,
 				onClick: () => e.choose(l.session),
-				children: J("done.next", { name: h(Y(l.facts.value.nick)) })
+				children: K("done.next", { name: U(q(l.facts.value.nick)) })
 			}),
-			j(V, {
+			H(L, {
 				onClick: () => e.close(t),
-				children: J("done.close")
+				children: K("done.close")
 			}),
-			(i || o) && j(V, {
+			(i || o) && H(L, {
 				disabled: e.pulling.value.has(t),
 				onClick: () => void e.pull(t),
-				children: J("workbin.resume")
+				children: K("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var fu = (e, t) => {
+var pu = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : _r(e, t);
-		case "concluded": return e.agent === I.value?.agent ? null : _r(e, t);
-		case "disposition": return _r({
+		case "joined": return e.party.role === "customer" ? null : ua(e, t);
+		case "concluded": return e.agent === N.value?.agent ? null : ua(e, t);
+		case "disposition": return ua({
 			...e,
-			code: ut(e.code)
+			code: D(e.code)
 		}, t);
-		default: return _r(e, t);
+		default: return ua(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function pu({ one: e, isServing: t }) {
-	return j(ln, {
-		label: J("more.title"),
-		icon: gn,
-		children: [t && j(V, {
+function mu({ one: e, isServing: t }) {
+	return H(ot, {
+		label: K("more.title"),
+		icon: an,
+		children: [t && H(L, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: J("more.close")
-		}), j(V, {
+			children: K("more.close")
+		}), H(L, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: J(t ? "more.leave" : "more.leaveCoaching")
+			children: K(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function mu({ one: e, past: t }) {
-	return j(W, { children: [j("p", {
+function hu({ one: e, past: t }) {
+	return H(W, { children: [H("p", {
 		class: "notice quiet",
-		children: [j("span", {
+		children: [H("span", {
 			class: "grow",
-			children: J("past.title", {
-				service: fr(t.service),
-				day: ae(t.started)
+			children: K("past.title", {
+				service: h(t.service),
+				day: nt(t.started)
 			})
-		}), j(V, {
+		}), H(L, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: J("past.back")
+			children: K("past.back")
 		})]
-	}), j(hu, {
+	}), H(gu, {
 		session: t.session,
 		through: e.session
 	}, t.session)] });
 }
-function hu({ session: e, through: t }) {
-	let n = C(null), r = C("");
-	return H(() => (lr(e, t).then((e) => n.value = e, (e) => r.value = e instanceof pt ? A(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? j(ra, {
+function gu({ session: e, through: t }) {
+	let n = V(null), r = V("");
+	return A(() => (da(e, t).then((e) => n.value = e, (e) => r.value = e instanceof ue ? ie(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? H(ti, {
 		model: n.value,
-		describe: fu
-	}) : j("p", {
+		describe: pu
+	}) : H("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || J("past.loads")
+		children: r.value || K("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var gu = (e) => JSON.parse(e);
-function _u({ name: e }) {
-	return j("p", {
+var _u = (e) => JSON.parse(e);
+function ed({ name: e }) {
+	return H("p", {
 		class: "row grow",
-		children: [j(ti, {}), j("span", {
+		children: [H(de, {}), H("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function ed({ file: e }) {
-	return e.value ? j("div", {
+function td({ file: e }) {
+	return e.value ? H("div", {
 		class: "row attached",
-		children: [j(_u, { name: gu(e.value)[1] }), j(V, {
+		children: [H(ed, { name: _u(e.value)[1] }), H(L, {
 			bare: !0,
 			small: !0,
-			iconLabel: J("responses.noFile"),
-			icon: F,
+			iconLabel: K("responses.noFile"),
+			icon: M,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var td = {
+var nd = {
 	choices: 5,
 	letters: 24
 };
-function nd(e, t) {
+function rd(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= td.choices && n.every((e) => e.length <= td.letters) ? "quick_replies" : "list",
+		type: n.length <= nd.choices && n.every((e) => e.length <= nd.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1657,17 +1658,17 @@ function nd(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function rd({ shown: e, lines: t, isOpen: n }) {
-	let r = nd(e.value, t.value);
-	return !r && !n.value ? null : j("div", {
+function id({ shown: e, lines: t, isOpen: n }) {
+	let r = rd(e.value, t.value);
+	return !r && !n.value ? null : H("div", {
 		class: "beside",
-		children: [e.value && r ? j(re, { content: r }) : j("textarea", {
+		children: [e.value && r ? H(ha, { content: r }) : H("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": J("choices.lines"),
-			placeholder: J("choices.lines"),
+			"aria-label": K("choices.lines"),
+			placeholder: K("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1675,11 +1676,11 @@ function rd({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), j(V, {
+		}), H(L, {
 			bare: !0,
 			small: !0,
-			iconLabel: J("choices.drop"),
-			icon: F,
+			iconLabel: K("choices.drop"),
+			icon: M,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1687,21 +1688,21 @@ function rd({ shown: e, lines: t, isOpen: n }) {
 	});
 }
 // src/desk/responses/Responses.tsx
-var id = "responses";
-function ad({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = z(null), a = e.found.value, o = e.at.value;
-	if (H(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+var ad = "responses";
+function od({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = k(null), a = e.found.value, o = e.at.value;
+	if (A(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
 	let s = a[o];
-	return j("div", {
+	return H("div", {
 		class: "responses",
-		children: [j("div", {
-			id,
+		children: [H("div", {
+			id: ad,
 			ref: i,
 			role: "listbox",
-			"aria-label": J("responses.title"),
+			"aria-label": K("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => j("div", {
-				id: `${id}-${n}`,
+			children: [a.map((t, n) => H("div", {
+				id: `${ad}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
@@ -1709,76 +1710,76 @@ function ad({ finder: e, customer: t, channel: n, onTake: r }) {
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: r,
-				children: [j("b", {
+				children: [H("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), j("span", {
+				}), H("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && j("p", {
+			}, t.name)), !a.length && H("p", {
 				class: "soft",
-				children: J("responses.none")
+				children: K("responses.none")
 			})]
-		}), s && j(od, {
+		}), s && H(sd, {
 			one: s,
 			customer: t,
 			channel: n
 		})]
 	});
 }
-function od({ one: { text: t, content: n, file: r }, customer: i, channel: a }) {
-	let o = a?.capabilities && si(t, n, a.capabilities);
-	return j("div", {
+function sd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && ar(e, t, i.capabilities);
+	return H("div", {
 		class: "preview",
 		children: [
-			j("p", {
+			H("p", {
 				class: "small-text soft",
-				children: J("responses.seen", { name: i })
+				children: K("responses.seen", { name: r })
 			}),
-			!o && j("div", {
+			!a && H("div", {
 				class: "message mine last",
-				children: j("div", {
+				children: H("div", {
 					class: "what",
 					children: [
-						j(se, {
-							text: n ? e(t, n) : t,
-							markdown: !a
+						H(ma, {
+							text: t ? fi(e, t) : e,
+							markdown: !i
 						}),
-						n && j(re, { content: n }),
-						r && j(_u, { name: r })
+						t && H(ha, { content: t }),
+						n && H(ed, { name: n })
 					]
 				})
 			}),
-			a && j(pi, {
-				channel: a,
-				text: t,
-				content: n,
-				hasFile: !!r
+			i && H(dr, {
+				channel: i,
+				text: e,
+				content: t,
+				hasFile: !!n
 			}),
-			j("p", {
+			H("p", {
 				class: "small-text soft how",
 				children: [
-					j("kbd", { children: "↑" }),
+					H("kbd", { children: "↑" }),
 					" ",
-					j("kbd", { children: "↓" }),
+					H("kbd", { children: "↓" }),
 					" ",
-					J("commands.choose"),
+					K("commands.choose"),
 					" ",
-					j("kbd", { children: "Enter" }),
+					H("kbd", { children: "Enter" }),
 					" ",
-					J("responses.take")
+					K("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ld = class {
+var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ud = class {
 	constructor(e) {
-		k(this, "found", P(null)), k(this, "at", P(0)), k(this, "session", void 0), k(this, "typed", null), k(this, "answer", Promise.resolve()), this.session = e;
+		P(this, "found", t(null)), P(this, "at", t(0)), P(this, "session", void 0), P(this, "typed", null), P(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1791,7 +1792,7 @@ var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await an("GET /v1/responses", { query: {
+		let { responses: t } = await ce("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1799,26 +1800,26 @@ var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function ud(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = K(() => new ld(e), [e]), o = i ? sd(t.value) : null;
-	return H(() => a.look(o), [a, o]), K(() => {
+function dd(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = I(() => new ud(e), [e]), o = i ? cd(t.value) : null;
+	return A(() => a.look(o), [a, o]), I(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(sd(t.peek()));
+			e = !0, a.look(cd(t.peek()));
 			let i = await a.take();
-			i && (t.value = cd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = ld(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || sd(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || cd(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (de(n)) e ? o = !0 : s();
+				else if (_i(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1832,215 +1833,215 @@ function ud(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function dd({ desk: t, one: n, name: r, channel: i }) {
-	let { audience: a } = n.facts.value, o = a !== "all", s = o ? "staff" : n.to.value, c = s === "staff", l = h(r), d = C(!1), f = n.draft(s), [p, m, g] = [
-		n.draft("content"),
-		n.draft("choices"),
-		n.draft("file")
-	], { finder: _, take: y, onKey: b } = ud(n.session, {
-		text: f,
-		shown: p,
-		file: g,
-		isOn: !c
-	}), x = _.found.value, S = n.draft("quote"), ee = _i(i), w = c ? null : ee, te = i?.templates.length && !c ? () => n.dialog.value = "template" : void 0, T = c ? void 0 : nd(p.value, m.value), E = n.canPark && !c && !w, re = z(!1), ie = () => {
-		re.current = !0, document.querySelector("#write")?.form?.requestSubmit(), re.current = !1;
+function fd({ desk: e, one: t, name: n, channel: r }) {
+	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = U(n), l = V(!1), u = t.draft(o), [d, f, p] = [
+		t.draft("content"),
+		t.draft("choices"),
+		t.draft("file")
+	], { finder: h, take: g, onKey: _ } = dd(t.session, {
+		text: u,
+		shown: d,
+		file: p,
+		isOn: !s
+	}), v = h.found.value, y = t.draft("quote"), b = hr(r), x = s ? null : b, S = r?.templates.length && !s ? () => t.dialog.value = "template" : void 0, C = s ? void 0 : rd(d.value, f.value), w = t.canPark && !s && !x, T = k(!1), E = () => {
+		T.current = !0, document.querySelector("#write")?.form?.requestSubmit(), T.current = !1;
 	};
-	return dt(() => {
-		o && (n.to.value = n.draft("staff").value ? "staff" : "all");
-	}, [o, f.value]), j("div", {
+	return m(() => {
+		a && (t.to.value = t.draft("staff").value ? "staff" : "all");
+	}, [a, u.value]), H("div", {
 		class: "writes",
 		children: [
-			w && j(ea, {
-				obstacle: w,
-				onTemplate: te
+			x && H(gr, {
+				obstacle: x,
+				onTemplate: S
 			}),
-			x && j(ad, {
-				finder: _,
-				customer: l,
-				channel: i,
-				onTake: () => void y()
+			v && H(od, {
+				finder: h,
+				customer: c,
+				channel: r,
+				onTake: () => void g()
 			}),
-			j(ne, {
+			H(pa, {
 				id: "write",
-				class: c ? "whispers" : "",
-				draft: f,
-				onKey: (e) => b(e) ? !0 : w && de(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ro(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), ie(), !0),
-				list: x?.length ? {
-					id,
-					row: `${id}-${_.at.value}`
+				class: s ? "whispers" : "",
+				draft: u,
+				onKey: (e) => _(e) ? !0 : x && _i(e) ? (e.preventDefault(), !0) : !w || e.isComposing || io(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), E(), !0),
+				list: v?.length ? {
+					id: ad,
+					row: `${ad}-${h.at.value}`
 				} : void 0,
-				disabled: w === "optedOut",
-				focus: t.wantsToWrite,
-				hint: c ? J("write.whisperHint", { name: l }) : v("write.hint"),
-				onSend: (t) => {
-					n.fresh.value = void 0;
-					let r = S.value && !c ? { reply_to: Number(S.value) } : {}, i = n.model.send(function(t, n) {
-						return !n || !["quick_replies", "list"].includes(n.type) || e(t, n) !== t ? t : `${t}
-${nn(n.items.map(({ title: e = "" }) => e))}`;
-					}(t, T), {
-						audience: s,
-						...r,
-						...T ? { content: T } : {}
+				disabled: x === "optedOut",
+				focus: e.wantsToWrite,
+				hint: s ? K("write.whisperHint", { name: c }) : pn("write.hint"),
+				onSend: (e) => {
+					t.fresh.value = void 0;
+					let n = y.value && !s ? { reply_to: Number(y.value) } : {}, r = t.model.send(function(e, t) {
+						return !t || !["quick_replies", "list"].includes(t.type) || fi(e, t) !== e ? e : `${e}
+${aa(t.items.map(({ title: e = "" }) => e))}`;
+					}(e, C), {
+						audience: o,
+						...n,
+						...C ? { content: C } : {}
 					});
-					c || (g.value && n.model.files?.addFromResponse(...gu(g.value)), re.current && n.parkAfter(i), S.value = "", g.value = "", p.value = "", m.value = "", d.value = !1);
+					s || (p.value && t.model.files?.addFromResponse(..._u(p.value)), T.current && t.parkAfter(r), y.value = "", p.value = "", d.value = "", f.value = "", l.value = !1);
 				},
-				onTyping: (e) => {
-					c || t.socket.send({
+				onTyping: (n) => {
+					s || e.socket.send({
 						op: "typing",
-						session: n.session,
-						on: e
+						session: t.session,
+						on: n
 					});
 				},
-				before: j(W, { children: [j("div", {
+				before: H(W, { children: [H("div", {
 					class: "row",
 					children: [
-						j("fieldset", {
+						H("fieldset", {
 							class: "switch",
 							children: [
-								j("legend", {
+								H("legend", {
 									class: "unseen",
-									children: J("write.to")
+									children: K("write.to")
 								}),
-								!o && j(fd, {
-									one: n,
+								!a && H(pd, {
+									one: t,
 									to: "all",
-									label: J("write.toCustomer", { name: l })
+									label: K("write.toCustomer", { name: c })
 								}),
-								j(fd, {
-									one: n,
+								H(pd, {
+									one: t,
 									to: "staff",
-									label: J("write.toColleagues"),
-									isOnly: o
+									label: K("write.toColleagues"),
+									isOnly: a
 								})
 							]
 						}),
-						j("span", { class: "grow" }),
-						c && j("span", {
+						H("span", { class: "grow" }),
+						s && H("span", {
 							class: "small-text soft cut",
-							children: J("write.unseen", { name: l })
+							children: K("write.unseen", { name: c })
 						})
 					]
-				}), S.value && !c && j("div", {
+				}), y.value && !s && H("div", {
 					class: "row quoting",
-					children: [j(ta, {
-						model: n.model,
-						seq: Number(S.value)
-					}), j(V, {
+					children: [H(_r, {
+						model: t.model,
+						seq: Number(y.value)
+					}), H(L, {
 						bare: !0,
 						small: !0,
-						icon: F,
-						iconLabel: fi("quote.drop"),
-						onClick: () => S.value = ""
+						icon: M,
+						iconLabel: ur("quote.drop"),
+						onClick: () => y.value = ""
 					})]
 				})] }),
-				after: j(W, { children: [
-					!c && j(rd, {
-						shown: p,
-						lines: m,
-						isOpen: d
+				after: H(W, { children: [
+					!s && H(id, {
+						shown: d,
+						lines: f,
+						isOpen: l
 					}),
-					!c && j(ed, { file: g }),
-					i && !c && !w && j(W, { children: [j(pi, {
-						channel: i,
-						text: f.value,
-						content: T,
-						hasFile: g.value !== ""
-					}), j(hi, {
-						channel: i,
-						text: f.value,
-						content: T
+					!s && H(td, { file: p }),
+					r && !s && !x && H(W, { children: [H(dr, {
+						channel: r,
+						text: u.value,
+						content: C,
+						hasFile: p.value !== ""
+					}), H(pr, {
+						channel: r,
+						text: u.value,
+						content: C
 					})] }),
-					j("div", {
+					H("div", {
 						class: "row",
 						children: [
-							!w && j(hn, {
-								model: n.model,
-								audience: s,
+							!x && H(fa, {
+								model: t.model,
+								audience: o,
 								low: !0
 							}),
-							!c && w !== "optedOut" && j(W, { children: [j(V, {
+							!s && x !== "optedOut" && H(W, { children: [H(L, {
 								bare: !0,
 								small: !0,
-								icon: oi,
+								icon: rn,
 								onClick: () => {
-									x || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									v || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: J("responses.open")
-							}), j(V, {
+								children: K("responses.open")
+							}), H(L, {
 								bare: !0,
 								small: !0,
-								iconLabel: J("choices.open"),
-								icon: u,
-								"aria-pressed": d.value,
-								onClick: () => d.value = !d.value
+								iconLabel: K("choices.open"),
+								icon: ln,
+								"aria-pressed": l.value,
+								onClick: () => l.value = !l.value
 							})] }),
-							te && !w && j(V, {
+							S && !x && H(L, {
 								bare: !0,
 								small: !0,
-								icon: ti,
-								iconLabel: fi("template.title"),
-								onClick: te
+								icon: de,
+								iconLabel: ur("template.title"),
+								onClick: S
 							}),
-							j("span", {
+							H("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !o && !E && !w && J(c ? "write.back" : "write.how", { key: X("whisper") })
+								children: !a && !w && !x && K(s ? "write.back" : "write.how", { key: Y("whisper") })
 							}),
-							E && j(V, {
+							w && H(L, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: X("sendAndPark"),
-								onClick: ie,
-								children: j("span", {
+								title: Y("sendAndPark"),
+								onClick: E,
+								children: H("span", {
 									class: "cut",
-									children: J("park.send")
+									children: K("park.send")
 								})
 							}),
-							j(V, {
+							H(L, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: w !== null,
+								disabled: x !== null,
 								children: [
-									c ? J("write.whisper") : v("write.send"),
+									s ? K("write.whisper") : pn("write.send"),
 									" ",
-									j(fe, { mirror: !0 })
+									H(st, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			i && n.dialog.value === "template" && j(di, {
-				templates: i.templates,
-				onSend: (e) => n.model.thread.post({
+			r && t.dialog.value === "template" && H(lr, {
+				templates: r.templates,
+				onSend: (e) => t.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => n.dialog.value = null
+				onClose: () => t.dialog.value = null
 			})
 		]
 	});
 }
-function fd({ one: e, to: t, label: n, isOnly: r }) {
-	return j("label", { children: [
-		j("input", {
+function pd({ one: e, to: t, label: n, isOnly: r }) {
+	return H("label", { children: [
+		H("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && j(c, { size: "small" }),
-		j("span", {
+		t === "staff" && H(le, { size: "small" }),
+		H("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var pd = {
+var md = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2051,368 +2052,368 @@ var pd = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, md = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? pl(e) : A(e);
-function hd(e) {
-	let t = pd[e.frame.op];
-	return gi(e) ?? (t ? J(t) : e.frame.op);
+}, hd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ml(e) : ie(e);
+function gd(e) {
+	let t = md[e.frame.op];
+	return mr(e) ?? (t ? K(t) : e.frame.op);
 }
-var gd = "conversation-tags";
-function _d({ desk: e, one: t, onList: n, onPerson: r }) {
-	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: u, thread: d, audience: f } = t.facts.value, p = na(i), m = c === "open" && f === "all", h = (e) => {
+var _d = "conversation-tags";
+function ef({ desk: e, one: t, onList: r, onPerson: i }) {
+	let { model: a } = t, { nick: o, service: s, queue: c, phase: l, invitedAs: u, thread: d, audience: f } = t.facts.value, p = ei(a), m = l === "open" && f === "all", g = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, g = Y(a), _ = Z(t.facts.value), v = () => t.dialog.value = null, y = e.order.value.waiting.length, b = [o && fr(o), s && R(s)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return j("section", {
+	}, _ = q(o), v = X(t.facts.value), y = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [s && h(s), c && E(c)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return H("section", {
 		class: "sheet",
-		"aria-label": J("sheet.title", { name: g }),
+		"aria-label": K("sheet.title", { name: _ }),
 		children: [
-			j("header", { children: [
-				n && j(V, {
+			H("header", { children: [
+				r && H(L, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": J("sheet.back", { count: y }),
-					onClick: n,
+					"aria-label": K("sheet.back", { count: b }),
+					onClick: r,
 					children: [
-						j(S, { class: "back-arrow" }),
+						H(dn, { class: "back-arrow" }),
 						" ",
-						y || ""
+						b || ""
 					]
 				}),
-				j("h2", {
+				H("h2", {
 					class: "cut",
 					dir: "auto",
-					children: g
+					children: _
 				}),
-				j(q, { channel: t.facts.value.channel }),
-				j("span", {
+				H(G, { channel: t.facts.value.channel }),
+				H("span", {
 					class: "soft cut grow",
-					children: b.join(", ")
+					children: x.join(", ")
 				}),
-				_ && B() && j(V, {
+				v && n() && H(L, {
 					bare: !0,
 					small: !0,
-					icon: dn,
-					title: J("invite.long"),
+					icon: mt,
+					title: K("invite.long"),
 					onClick: () => t.dialog.value = "invite",
-					children: j("span", {
+					children: H("span", {
 						class: "word extra",
-						children: J("invite.go")
+						children: K("invite.go")
 					})
 				}),
-				_ && j(_c, { one: t }),
-				t.canPark && j(V, {
+				v && H(el, { one: t }),
+				t.canPark && H(L, {
 					bare: !0,
 					small: !0,
-					icon: he,
-					title: J("park.long"),
+					icon: fe,
+					title: K("park.long"),
 					onClick: () => t.dialog.value = "park",
-					children: j("span", {
+					children: H("span", {
 						class: "word extra",
-						children: J("park.go")
+						children: K("park.go")
 					})
 				}),
-				c === "open" && u && j(V, {
+				l === "open" && u && H(L, {
 					small: !0,
 					onClick: () => t.leave(),
-					children: J(`colleague.leave.${u}`)
+					children: K(`colleague.leave.${u}`)
 				}),
-				c === "open" && !u && j(pu, {
+				l === "open" && !u && H(mu, {
 					one: t,
-					isServing: _
+					isServing: v
 				}),
-				j(V, {
+				H(L, {
 					small: !0,
 					class: "fold",
-					icon: tt,
-					onClick: r,
-					children: J("person.title")
+					icon: mn,
+					onClick: i,
+					children: K("person.title")
 				})
 			] }),
-			j(ef, { one: t }),
-			d && j(lu, {
+			H(tf, { one: t }),
+			d && H(uu, {
 				one: t,
 				thread: d
 			}),
-			t.past.value ? j(mu, {
+			t.past.value ? H(hu, {
 				one: t,
 				past: t.past.value
-			}) : j(ra, {
-				model: i,
-				describe: fu,
+			}) : H(ti, {
+				model: a,
+				describe: pu,
 				canWrite: m,
-				onQuote: m && p?.capabilities?.quotes ? h : void 0,
+				onQuote: m && p?.capabilities?.quotes ? g : void 0,
 				unread: t.fresh.value,
 				children: [
-					j(pe, { model: i }),
-					j(l, {
-						model: i,
-						explain: md,
-						describeWrite: hd,
+					H(sa, { model: a }),
+					H(ra, {
+						model: a,
+						explain: hd,
+						describeWrite: gd,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => j(nf, {
+						actions: (e) => H(rf, {
 							one: t,
 							entry: e
 						})
 					}),
-					j(oe, { model: i })
+					H(ea, { model: a })
 				]
 			}),
-			j(rf, { one: t }),
-			c === "open" ? j(dd, {
+			H(af, { one: t }),
+			l === "open" ? H(fd, {
 				desk: e,
 				one: t,
-				name: g,
+				name: _,
 				channel: p
-			}) : j(uu, {
+			}) : H(du, {
 				desk: e,
 				one: t,
-				name: g,
-				onFinish: r
+				name: _,
+				onFinish: i
 			}),
-			_ && t.dialog.value === "invite" && j(_l, {
+			v && t.dialog.value === "invite" && H(eu, {
 				one: t,
-				onClose: v
+				onClose: y
 			}),
-			_ && t.dialog.value === "park" && j(ou, {
+			v && t.dialog.value === "park" && H(su, {
 				one: t,
-				onClose: v
+				onClose: y
 			})
 		]
 	});
 }
-function ef({ one: e }) {
+function tf({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return j(mr, {
-		id: gd,
-		label: J("tags.title"),
-		addLabel: J("tags.add"),
+	return H(ca, {
+		id: _d,
+		label: K("tags.title"),
+		addLabel: K("tags.add"),
 		tags: t,
-		available: ue(n),
+		available: f(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var tf = [
+var nf = [
 	410,
 	413,
 	422
 ];
-function nf({ one: e, entry: t }) {
+function rf({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !tf.includes(a?.status ?? 0) ? j(V, {
+	return i.op === "send" ? n === "refused" && !nf.includes(a?.status ?? 0) ? H(L, {
 		small: !0,
 		onClick: () => e.model.resend(t),
-		children: J("pending.again")
-	}) : n !== "sending" || r ? null : j(V, {
+		children: K("pending.again")
+	}) : n !== "sending" || r ? null : H(L, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: J("pending.back")
+		children: K("pending.back")
 	}) : null;
 }
-function rf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - M.value) / 1e3) : 0;
-	return it.value ? n === "open" ? lo(e.facts.value) ? j("p", {
+function af({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: i, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - u.value) / 1e3) : 0;
+	return hn.value ? n === "open" ? uo(e.facts.value) ? H("p", {
 		class: "notice overdue",
-		children: [j(cr, {}), J("sheet.overdue", { name: h(Y(o)) })]
-	}) : t ? j("p", {
+		children: [H(_n, {}), K("sheet.overdue", { name: U(q(o)) })]
+	}) : t ? H("p", {
 		class: "notice",
-		children: J("sheet.closes", { time: x(s) })
-	}) : r.get(a)?.away ? j("p", {
+		children: K("sheet.closes", { time: F(s) })
+	}) : r.get(i)?.away ? H("p", {
 		class: "notice quiet",
-		children: [j(c, {}), J("sheet.away", { name: h(Y(o)) })]
-	}) : null : null : j("p", {
+		children: [H(le, {}), K("sheet.away", { name: U(q(o)) })]
+	}) : null : null : H("p", {
 		class: "notice",
 		role: "status",
-		children: [j(i, {}), j("span", { children: [
-			j("b", { children: J("lost.since", { time: ie(ee.value) }) }),
+		children: [H(pt, {}), H("span", { children: [
+			H("b", { children: K("lost.since", { time: sn(a.value) }) }),
 			" ",
-			J("lost.writeOn")
+			K("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function af(e) {
-	let { value: t } = e.facts, n = Z(t) && B(), r = (t.phase === "open" || t.phase === "wrap-up") && ue(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function of(e) {
+	let { value: t } = e.facts, r = X(t) && n(), i = (t.phase === "open" || t.phase === "wrap-up") && f(t.unit).length > 0, a = r ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
-		n && {
-			label: J("invite.long"),
-			icon: dn,
+		r && {
+			label: K("invite.long"),
+			icon: mt,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: J("park.long"),
-			icon: he,
+			label: K("park.long"),
+			icon: fe,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
-		r && {
-			label: J("tags.add"),
-			icon: _e,
+		i && {
+			label: K("tags.add"),
+			icon: ft,
 			key: "tag",
-			run: () => sn("conversation-tags")
+			run: () => nn("conversation-tags")
 		},
-		...i.flatMap((t) => nl(e, t)).map(({ label: e, run: t }) => ({
+		...a.flatMap((t) => rl(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: mn
+			icon: he
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function of(e) {
+function sf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: J(t, { name: Y(i) }),
+		label: K(t, { name: q(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", he)), ...ol(e).map(n("pull.takeWhom", L))];
+	return [...t.map(n("workbin.resumeWhom", fe)), ...sl(e).map(n("pull.takeWhom", v))];
 }
 // src/desk/commands/commands.ts
-var sf = () => document.getElementById("write")?.focus();
-function cf(e, t) {
+var cf = () => document.getElementById("write")?.focus();
+function lf(e, t) {
 	return [
-		...lf(e, t),
 		...uf(e, t),
-		...df(e),
+		...df(e, t),
+		...ff(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !B() || ia(G.value?.channels, t).length === 0 ? [] : [{
+			return !n() || ni(z.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: fi("new.title"),
-				icon: _n,
+				label: ur("new.title"),
+				icon: y,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...of(e)
+		...sf(e)
 	];
 }
-function lf(e, t) {
+function uf(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r } = n.facts.value, i = Z(n.facts.value);
+	let { phase: r } = n.facts.value, i = X(n.facts.value);
 	return [
 		i && {
 			group: "here",
-			label: J("transfer.long"),
-			icon: y,
+			label: K("transfer.long"),
+			icon: lt,
 			key: "transfer",
-			run: () => sn("transfer")
+			run: () => nn("transfer")
 		},
 		i && {
 			group: "here",
-			label: J("write.toColleagues"),
-			icon: c,
+			label: K("write.toColleagues"),
+			icon: le,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), sf();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), cf();
 			}(e)
 		},
 		(i || r === "wrap-up") && {
 			group: "here",
-			label: J("finish.long"),
-			icon: on,
+			label: K("finish.long"),
+			icon: rr,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${el} [name="disposition"]`), n = document.getElementById(el)?.contains(document.activeElement);
-				n ? document.querySelector(`#${el}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${tl} [name="disposition"]`), n = document.getElementById(tl)?.contains(document.activeElement);
+				n ? document.querySelector(`#${tl}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...af(n),
+		...of(n),
 		i && {
 			group: "here",
-			label: J("more.close"),
-			icon: F,
+			label: K("more.close"),
+			icon: M,
 			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: J(i ? "more.leave" : "more.leaveCoaching"),
-			icon: ft,
+			label: K(i ? "more.leave" : "more.leaveCoaching"),
+			icon: w,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: J("person.long"),
-			icon: tt,
+			label: K("person.long"),
+			icon: mn,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: J("done.close"),
-			icon: F,
+			label: K("done.close"),
+			icon: M,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function uf(e, t) {
-	let [n] = e.offers.value, r = Y(n?.nick);
+function df(e, t) {
+	let [n] = e.offers.value, r = q(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: J("offer.acceptWhom", { name: r }),
-			icon: on,
+			label: K("offer.acceptWhom", { name: r }),
+			icon: rr,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: J("offer.declineWhom", { name: r }),
-			icon: F,
+			label: K("offer.declineWhom", { name: r }),
+			icon: M,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: J("own.toggle"),
-			icon: L,
+			label: K("own.toggle"),
+			icon: v,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...lc().map((t) => ({
+		...uc().map((t) => ({
 			group: "self",
-			label: `${J("own.notReady")}: ${cc(t)}`,
-			icon: L,
+			label: `${K("own.notReady")}: ${lc(t)}`,
+			icon: v,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(rc).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(ic).filter((e) => e !== Q.value).map((e) => ({
 			group: "self",
-			label: J(`sound.${e}`),
-			icon: ir,
+			label: K(`sound.${e}`),
+			icon: ee,
 			run: () => function(e) {
-				$.value = e, nc.set("loudness", e), ms(rc[e]);
+				Q.value = e, rc.set("loudness", e), hs(ic[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: J("keys.title"),
-			icon: u,
+			label: K("keys.title"),
+			icon: ln,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: J("own.signOut"),
-			icon: fe,
-			run: () => void ct()
+			label: K("own.signOut"),
+			icon: st,
+			run: () => void S()
 		}
 	].filter((e) => e !== !1);
 }
-function df(e) {
+function ff(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2420,44 +2421,44 @@ function df(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${Y(n)}${i}`,
-			icon: w,
+			label: `${q(n)}${i}`,
+			icon: ae,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: J("keys.next"),
-			icon: ei,
+			label: K("keys.next"),
+			icon: g,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: J("keys.previous"),
-			icon: g,
+			label: K("keys.previous"),
+			icon: nr,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function ff({ name: e, nth: t }, n, r) {
+function pf({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: sf,
-		part: pf
+		write: cf,
+		part: mf
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = cf(n, r).find(({ key: t }) => t === e);
+	let a = lf(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function pf() {
+function mf() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2467,7 +2468,7 @@ function pf() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var mf = {
+var hf = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2487,11 +2488,11 @@ var mf = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function hf(e) {
-	return e === "park" || e === "sendAndPark" ? G.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? ue().length > 0 : e !== "invite" || B();
+function gf(e) {
+	return e === "park" || e === "sendAndPark" ? z.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? f().length > 0 : e !== "invite" || n();
 }
-function gf({ onClose: e }) {
-	let t = C(null), n = C(""), r = (e, r) => {
+function _f({ onClose: e }) {
+	let t = V(null), n = V(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -2500,250 +2501,250 @@ function gf({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : no(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && eo(r, i) ? "" : J(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : ro(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		n.value = a && to(r, i) ? "" : K(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return j(or, {
-		label: J("keys.title"),
+	return H(oa, {
+		label: K("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			j("h2", { children: J("keys.title") }),
-			j("dl", { children: Object.keys(ma).filter(hf).map((e) => j("div", { children: [j("dt", { children: J(mf[e]) }), j("dd", { children: ha.includes(e) ? j("kbd", { children: X(e) }) : j("button", {
+			H("h2", { children: K("keys.title") }),
+			H("dl", { children: Object.keys(J).filter(gf).map((e) => H("div", { children: [H("dt", { children: K(hf[e]) }), H("dd", { children: ga.includes(e) ? H("kbd", { children: Y(e) }) : H("button", {
 				type: "button",
-				"aria-label": J("keys.change", {
-					command: J(mf[e]),
-					key: X(e)
+				"aria-label": K("keys.change", {
+					command: K(hf[e]),
+					key: Y(e)
 				}),
 				onClick: () => t.value = e,
 				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: j("kbd", { children: t.value === e ? J("keys.press") : X(e) })
+				children: H("kbd", { children: t.value === e ? K("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			j("p", {
+			H("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			j("div", {
+			H("div", {
 				class: "row",
-				children: [j("span", {
+				children: [H("span", {
 					class: "grow small-text soft",
-					children: J("keys.how")
-				}), j(V, {
+					children: K("keys.how")
+				}), H(L, {
 					onClick: e,
-					children: J("keys.close")
+					children: K("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var _f = [
+var ep = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], ep = {
+], tp = {
 	all: 8,
 	found: 12
 };
-function tp(e, t) {
-	let n = er(t).split(/\s+/).filter(Boolean);
+function np(e, t) {
+	let n = it(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = er(e).split(/[^\p{L}\p{N}]+/u);
+		let t = it(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function np({ all: e, customer: t, onContact: n, onClose: r }) {
-	let i = C(""), a = C(0), o = z(null), { contacts: s } = ua(B() ? i.value : ""), c = s.map((e) => ({
+function rp({ all: e, customer: t, onContact: r, onClose: i }) {
+	let a = V(""), o = V(0), s = k(null), { contacts: c } = ci(n() ? a.value : ""), l = c.map((e) => ({
 		group: "contacts",
-		label: sa(e),
-		detail: fa(e),
-		icon: mn,
-		run: () => n(e)
-	})), l = [...tp(e, i.value), ...c], u = J(B() ? "commands.findContacts" : "commands.find"), d = _f.map((e) => ({
+		label: ai(e),
+		detail: ui(e),
+		icon: he,
+		run: () => r(e)
+	})), u = [...np(e, a.value), ...l], d = K(n() ? "commands.findContacts" : "commands.find"), f = ep.map((e) => ({
 		group: e,
-		rows: l.filter((t) => t.group === e).slice(0, i.value ? ep.found : ep.all)
-	})).filter(({ rows: e }) => e.length), f = d.flatMap((e) => e.rows), p = (e) => {
-		e && (r(), setTimeout(e.run));
+		rows: u.filter((t) => t.group === e).slice(0, a.value ? tp.found : tp.all)
+	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
+		e && (i(), setTimeout(e.run));
 	};
-	return H(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), j(or, {
-		label: J("commands.title"),
+	return A(() => s.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), H(oa, {
+		label: K("commands.title"),
 		class: "palette",
-		onClose: r,
+		onClose: i,
 		children: [
-			j("div", {
+			H("div", {
 				class: "ask",
 				children: [
-					j(E, {}),
-					j("input", {
+					H(at, {}),
+					H("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": f.length ? `command-${a.value}` : void 0,
-						"aria-label": u,
-						placeholder: u,
+						"aria-activedescendant": p.length ? `command-${o.value}` : void 0,
+						"aria-label": d,
+						placeholder: d,
 						onInput: ({ currentTarget: e }) => {
-							i.value = e.value, a.value = 0;
+							a.value = e.value, o.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) a.value = (a.value + t + f.length) % Math.max(1, f.length);
-							else if (e.key === "Enter" && !e.isComposing) p(f[a.value]);
+							if (t) o.value = (o.value + t + p.length) % Math.max(1, p.length);
+							else if (e.key === "Enter" && !e.isComposing) m(p[o.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					j("kbd", { children: "Esc" })
+					H("kbd", { children: "Esc" })
 				]
 			}),
-			j("div", {
+			H("div", {
 				id: "commands",
-				ref: o,
+				ref: s,
 				role: "listbox",
-				"aria-label": J("commands.title"),
+				"aria-label": K("commands.title"),
 				class: "found",
-				children: [d.map(({ group: e, rows: n }) => j("div", {
+				children: [f.map(({ group: e, rows: n }) => H("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [j("p", {
+					children: [H("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? J("commands.here", { name: t }) : J(`commands.${e}`)
+						children: e === "here" ? K("commands.here", { name: t }) : K(`commands.${e}`)
 					}), n.map((e) => {
-						let t = f.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
-						return j("div", {
+						let t = p.indexOf(e), { icon: n, key: r, label: i, detail: a } = e;
+						return H("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === a.value,
-							onPointerMove: () => a.value = t,
-							onClick: () => p(e),
+							"aria-selected": t === o.value,
+							onPointerMove: () => o.value = t,
+							onClick: () => m(e),
 							children: [
-								j(n, {}),
-								j("span", {
+								H(n, {}),
+								H("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										o && j("span", {
+										a && H("span", {
 											class: "soft small-text",
-											children: o
+											children: a
 										})
 									]
 								}),
-								r && j("kbd", { children: X(r) })
+								r && H("kbd", { children: Y(r) })
 							]
 						}, t);
 					})]
-				}, e)), f.length === 0 && j("p", {
+				}, e)), p.length === 0 && H("p", {
 					class: "group",
-					children: J("commands.none")
+					children: K("commands.none")
 				})]
 			}),
-			j("p", {
+			H("p", {
 				class: "how",
-				children: [j("span", { children: [
-					j("kbd", { children: "↑" }),
+				children: [H("span", { children: [
+					H("kbd", { children: "↑" }),
 					" ",
-					j("kbd", { children: "↓" }),
+					H("kbd", { children: "↓" }),
 					" ",
-					J("commands.choose")
-				] }), j("span", { children: [
-					j("kbd", { children: "Enter" }),
+					K("commands.choose")
+				] }), H("span", { children: [
+					H("kbd", { children: "Enter" }),
 					" ",
-					J("commands.do")
+					K("commands.do")
 				] })]
 			})
 		]
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function rp({ desk: e }) {
+function ip({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? j(mi, {
+	return t ? H(fr, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function ip({ desk: e }) {
-	return e.trouble.value ? j("p", {
+function ap({ desk: e }) {
+	return e.trouble.value ? H("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, j(V, {
+		children: [e.trouble.value, H(L, {
 			bare: !0,
 			small: !0,
-			icon: F,
-			iconLabel: J("trouble.close"),
+			icon: M,
+			iconLabel: K("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function ap({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, i = Y(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return j("section", {
+function op({ one: e }) {
+	let { nick: t, contact: n, data: r } = e.facts.value, i = q(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return H("section", {
 		class: "contact-section",
-		children: [j("div", {
+		children: [H("div", {
 			class: "row who",
-			children: [j(pr, {
+			children: [H(te, {
 				name: i,
 				class: "big"
-			}), j("div", {
+			}), H("div", {
 				class: "grow",
-				children: [j("h2", {
+				children: [H("h2", {
 					dir: "auto",
 					children: i
-				}), j(op, { facts: e.facts.value })]
+				}), H(sp, { facts: e.facts.value })]
 			})]
-		}), j("dl", {
+		}), H("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => j(da, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => H(li, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function op({ facts: { identity: e, link: t } }) {
+function sp({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
-	return j("p", {
+	return H("p", {
 		class: "small-text soft row",
-		children: [n ? j(T, {
+		children: [n ? H(et, {
 			size: "small",
 			class: "proved"
-		}) : j(tt, { size: "small" }), j("span", {
+		}) : H(mn, { size: "small" }), H("span", {
 			class: "cut",
-			children: e ? J("person.proved", { identity: h(e) }) : J(n ? "person.verified" : "person.said")
+			children: e ? K("person.proved", { identity: U(e) }) : K(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function sp({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = oa(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = _(async () => h ? ci(d) : null, `${d} ${h}`), v = g.value?.address, y = v ? [{
+function cp({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = ii(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = gn(async () => h ? or(d) : null, `${d} ${h}`), _ = g.value?.address, v = _ ? [{
 		kind: "channel",
 		scope: c,
-		value: v,
+		value: _,
 		verified: !1
-	}] : [], b = {
+	}] : [], y = {
 		name: m?.attributes.name ?? r,
-		identifiers: m?.identifiers ?? y,
+		identifiers: m?.identifiers ?? v,
 		channel: c
 	};
-	return j(la, {
+	return H(si, {
 		contact: f,
 		conversation: {
 			session: d,
-			name: Y(r),
+			name: q(r),
 			unit: i,
 			attributes: a,
 			revision: JSON.stringify([
@@ -2752,13 +2753,13 @@ function sp({ desk: e, one: t }) {
 				o
 			])
 		},
-		status: j(op, { facts: t.facts.value }),
-		actions: j(W, { children: [j(li, {
-			recipient: b,
+		status: H(sp, { facts: t.facts.value }),
+		actions: H(W, { children: [H(sr, {
+			recipient: y,
 			onOpen: (t) => e.newMessage.value = t
-		}), !l && j(ui, {
+		}), !l && H(cr, {
 			session: d,
-			name: Y(r),
+			name: q(r),
 			isOnChannel: c !== "",
 			revision: u
 		})] }),
@@ -2766,111 +2767,111 @@ function sp({ desk: e, one: t }) {
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			v && j(da, {
+			_ && H(li, {
 				name: "channel",
-				value: v
+				value: _
 			}),
-			Object.entries(o).map(([e, t]) => j(da, {
+			Object.entries(o).map(([e, t]) => H(li, {
 				name: e,
 				value: t
 			}, e)),
-			p && j(ca, {
-				label: J("person.previous"),
+			p && H(oi, {
+				label: K("person.previous"),
 				children: [
-					N(p.agent),
+					j(p.agent),
 					", ",
-					ai(p.at)
+					_t(p.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var cp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function lp(e, t) {
-	let { records: n } = await an("GET /v1/records", { query: {
+var lp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function up(e, t) {
+	let { records: n } = await ce("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && cp(t, n));
+	return n.filter((n) => n.session !== e && lp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var up = 5;
-function dp({ one: e }) {
-	let t = C([]), n = C(!1), { session: r } = e;
-	if (at(() => {
+var dp = 5;
+function fp({ one: e }) {
+	let t = V([]), n = V(!1), { session: r } = e;
+	if (se(() => {
 		let { contact: n, identity: i } = e.facts.value;
-		!G.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || lp(r, {
+		!z.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || up(r, {
 			contact: n,
 			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, up);
-	return j("section", { children: [
-		j("h2", { children: [
-			J("earlier.title"),
+	let i = n.value ? t.value : t.value.slice(0, dp);
+	return H("section", { children: [
+		H("h2", { children: [
+			K("earlier.title"),
 			" ",
-			j("span", {
+			H("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		j("ul", {
+		H("ul", {
 			class: "past",
-			children: i.map((t) => j("li", { children: j("button", {
+			children: i.map((t) => H("li", { children: H("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					j(w, { size: "small" }),
-					j("span", {
+					H(ae, { size: "small" }),
+					H("span", {
 						class: "cut",
-						children: [fr(t.service), t.disposition && ut(t.disposition)].filter(Boolean).join(", ")
+						children: [h(t.service), t.disposition && D(t.disposition)].filter(Boolean).join(", ")
 					}),
-					j("time", {
+					H("time", {
 						dateTime: t.started,
-						children: ae(t.started)
+						children: nt(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && j(V, {
+		i.length < t.value.length && H(L, {
 			bare: !0,
 			small: !0,
 			onClick: () => n.value = !0,
-			children: J("earlier.all", { count: t.value.length })
+			children: K("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var fp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? N(t) : "");
-function pp({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = C(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : j("section", { children: [
-		j("h2", { children: [J("notes.title"), a && !r.value && j(V, {
+var pp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? K("people.you") : n.party(e)?.nick || (t ? j(t) : "");
+function mp({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, r = V(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : H("section", { children: [
+		H("h2", { children: [K("notes.title"), a && !r.value && H(L, {
 			bare: !0,
 			small: !0,
-			icon: ce,
+			icon: rt,
 			onClick: () => r.value = !0,
-			children: J("notes.add")
+			children: K("notes.add")
 		})] }),
-		t.map((t) => j("div", {
+		t.map((t) => H("div", {
 			class: "saved-note",
-			children: [j(se, {
+			children: [H(ma, {
 				text: t.text,
 				markdown: !0
-			}), j("span", {
+			}), H("span", {
 				class: "small-text soft",
 				children: [
-					fp(t, e),
+					pp(t, e),
 					" ",
-					o(t.at)
+					dt(t.at)
 				]
 			})]
 		}, t.seq)),
-		r.value && j("form", {
+		r.value && H("form", {
 			class: "new-note",
 			onSubmit: (t) => {
 				t.preventDefault(), i.value.trim() && e.model.thread.post({
@@ -2878,252 +2879,252 @@ function pp({ one: e }) {
 					text: i.value.trim()
 				}), i.value = "", r.value = !1;
 			},
-			children: [j("textarea", {
+			children: [H("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": J("notes.text"),
+				"aria-label": K("notes.text"),
 				value: i.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), j("div", {
+			}), H("div", {
 				class: "row",
-				children: [j(V, {
+				children: [H(L, {
 					type: "submit",
 					small: !0,
-					children: J("notes.save")
-				}), j(V, {
+					children: K("notes.save")
+				}), H(L, {
 					bare: !0,
 					small: !0,
 					onClick: () => r.value = !1,
-					children: J("notes.later")
+					children: K("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function mp({ one: e }) {
+function hp({ one: e }) {
 	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return i.length === 0 ? null : j("section", { children: [j("h2", { children: J("people.title") }), j("ul", {
+	return i.length === 0 ? null : H("section", { children: [H("h2", { children: K("people.title") }), H("ul", {
 		class: "people",
-		children: [i.map((t) => j("li", {
-			class: hp(t) ? "unseen-by-customer" : "",
+		children: [i.map((t) => H("li", {
+			class: gp(t) ? "unseen-by-customer" : "",
 			children: [
-				j(pr, {
+				H(te, {
 					name: t.nick ?? "",
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: _t } : {}
+					...t.role === "bot" ? { icon: p } : {}
 				}),
-				j("span", {
+				H("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? J("people.you") : Y(t.nick)
+					children: t.party === n ? K("people.you") : q(t.nick)
 				}),
-				j("span", {
+				H("span", {
 					class: "small-text soft",
-					children: gp(t, e)
+					children: _p(t, e)
 				}),
-				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => j(rl, {
+				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => H(il, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => j(il, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => H(al, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var hp = ({ audience: e = "all" }) => e !== "all";
-function gp(e, t) {
-	if (e.away) return J("people.away");
-	if (t.model.typists.value.has(e.party)) return J("people.writes");
+var gp = ({ audience: e = "all" }) => e !== "all";
+function _p(e, t) {
+	if (e.away) return K("people.away");
+	if (t.model.typists.value.has(e.party)) return K("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : hp(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? K(`people.${n.mode}`) : e.audience === "supervisors" ? K("people.watches") : gp(e) ? K("people.coaches") : e.role === "customer" ? K("people.customer") : e.party === t.facts.value.me ? K("people.youAnswer") : K(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function _p({ desk: e, one: t, isOpen: n, onClose: r }) {
-	let { phase: i, audience: a, invitedAs: o } = t.facts.value;
-	return j("aside", {
-		class: `side ${n ? "open" : ""}`,
-		"aria-label": J("person.title"),
+function em({ desk: e, one: t, isOpen: r, onClose: i }) {
+	let { phase: a, audience: o, invitedAs: s } = t.facts.value;
+	return H("aside", {
+		class: `side ${r ? "open" : ""}`,
+		"aria-label": K("person.title"),
 		children: [
-			j(V, {
+			H(L, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: F,
-				iconLabel: J("person.close"),
-				onClick: r
+				icon: M,
+				iconLabel: K("person.close"),
+				onClick: i
 			}),
-			B() && i !== "taking" ? j(sp, {
+			n() && a !== "taking" ? H(cp, {
 				desk: e,
 				one: t
-			}) : j(W, { children: [j(ap, { one: t }), !B() && j(dp, { one: t }, t.session)] }),
-			j(pp, { one: t }),
-			j(mp, { one: t }),
-			a === "all" && !o && j(tl, {
+			}) : H(W, { children: [H(op, { one: t }), !n() && H(fp, { one: t }, t.session)] }),
+			H(mp, { one: t }),
+			H(hp, { one: t }),
+			o === "all" && !s && H(nl, {
 				one: t,
-				hidden: i === "done" || i === "taking"
+				hidden: a === "done" || a === "taking"
 			}),
-			t.canPark && j(au, { one: t })
+			t.canPark && H(ou, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var em = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, tm = P(em());
-addEventListener("hashchange", () => tm.value = em());
-function nm({ desk: e, session: t }) {
-	H(() => nt(() => e.socket.lastReceivedAt), [e]);
-	let n = C(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
-	return j("div", {
+var tm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, nm = t(tm());
+addEventListener("hashchange", () => nm.value = tm());
+function rm({ desk: e, session: t }) {
+	A(() => oe(() => e.socket.lastReceivedAt), [e]);
+	let n = V(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+	return H("div", {
 		class: "staff desk embedded",
 		children: [
-			j("main", { children: [r && !i ? j("div", {
+			H("main", { children: [r && !i ? H("div", {
 				class: "panel",
 				"data-phase": r.facts.value.phase,
 				"data-session": t,
-				children: [j(_d, {
+				children: [H(ef, {
 					desk: e,
 					one: r,
 					onPerson: () => n.value = !n.value
-				}), j(_p, {
+				}), H(em, {
 					desk: e,
 					one: r,
 					isOpen: n.value,
 					onClose: () => n.value = !1
 				})]
-			}) : j("section", {
+			}) : H("section", {
 				class: "sheet wide",
-				"aria-label": J("empty.title"),
-				children: j("div", {
+				"aria-label": K("empty.title"),
+				children: H("div", {
 					class: "empty",
-					children: i ? j("ul", {
-						"aria-label": J("offer.title"),
-						children: j(oo, {
+					children: i ? H("ul", {
+						"aria-label": K("offer.title"),
+						children: H(so, {
 							offer: i,
 							rings: !0,
 							onAccept: () => e.accept(i),
 							onDecline: () => e.decline(i)
 						})
-					}) : j("p", {
+					}) : H("p", {
 						role: "status",
-						children: J("embedded.notYours")
+						children: K("embedded.notYours")
 					})
 				})
-			}), j(ip, { desk: e })] }),
-			j(rp, { desk: e }),
-			j("footer", {
-				class: `status ${it.value ? "" : "lost"}`,
+			}), H(ap, { desk: e })] }),
+			H(ip, { desk: e }),
+			H("footer", {
+				class: `status ${hn.value ? "" : "lost"}`,
 				children: [
-					j("h1", {
+					H("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					j("span", { class: "grow" }),
-					j(nr, { state: e.socket.state.value })
+					H("span", { class: "grow" }),
+					H(on, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function rm({ desk: e }) {
-	let t = tn.value.filter(({ personal: e, own: t }) => e && !t);
-	return j(W, { children: [e.workbins.listings.value.map((t) => j(im, {
+function im({ desk: e }) {
+	let t = i.value.filter(({ personal: e, own: t }) => e && !t);
+	return H(W, { children: [e.workbins.listings.value.map((t) => H(am, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && j("select", {
+	}, t.workbin)), t.length > 0 && H("select", {
 		class: "field colleague-workbin",
-		"aria-label": J("workbin.colleague"),
+		"aria-label": K("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [j("option", {
+		children: [H("option", {
 			value: "",
-			children: J("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => j("option", {
+			children: K("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => H("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function im({ desk: e, listing: t }) {
+function am({ desk: e, listing: t }) {
 	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
 	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let a = hr(n);
-	return j("section", {
+	let a = ir(n);
+	return H("section", {
 		class: "workbin",
 		"aria-label": a,
 		children: [
-			j("h2", { children: [
-				j("b", { children: a }),
+			H("h2", { children: [
+				H("b", { children: a }),
 				" ",
 				i.length,
 				r && "+",
 				" ",
-				j("span", { children: J("workbin.order") })
+				H("span", { children: K("workbin.order") })
 			] }),
-			j("ul", { children: i.map((t) => j(am, {
+			H("ul", { children: i.map((t) => H(om, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r && j(V, {
+			r && H(L, {
 				bare: !0,
 				small: !0,
 				class: "more",
 				onClick: () => e.workbins.showMore(n),
-				children: J("workbin.more")
+				children: K("workbin.more")
 			})
 		]
 	});
 }
-function am({ desk: e, entry: t }) {
-	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = Y(r), c = e.preview.value?.session === n;
-	return j("li", {
+function om({ desk: e, entry: t }) {
+	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = q(r), c = e.preview.value?.session === n;
+	return H("li", {
 		class: "takeable",
-		children: [j("button", {
+		children: [H("button", {
 			type: "button",
 			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
 			"aria-current": c ? "true" : void 0,
 			onClick: () => e.showPreview(t),
 			children: [
-				j(he, {}),
-				j("span", {
+				H(fe, {}),
+				H("span", {
 					class: "name",
 					children: [
-						j("b", {
+						H("b", {
 							class: "cut",
 							dir: "auto",
 							children: s
 						}),
-						a && j("span", {
+						a && H("span", {
 							class: "count",
-							children: J("workbin.unread")
+							children: K("workbin.unread")
 						}),
-						j(q, {
+						H(G, {
 							channel: o.channel,
 							bare: !0
 						})
 					]
 				}),
-				j("span", {
+				H("span", {
 					class: "time",
-					children: D(i, M.value)
+					children: B(i, u.value)
 				})
 			]
-		}), j(V, {
+		}), H(L, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("workbin.resumeWhom", { name: s }),
+			"aria-label": K("workbin.resumeWhom", { name: s }),
 			disabled: e.pulling.value.has(n),
 			onClick: () => void e.pull(n),
-			children: J("workbin.resume")
+			children: K("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var om = [
+var $ = [
 	"waiting",
 	"answered",
 	"filing",
@@ -3151,11 +3152,11 @@ function dm(e) {
 	let t;
 	return O(() => {
 		let n = e();
-		return t = t && om.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && $.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
 function fm(e, t) {
-	let n = new Set(om.flatMap((e) => t[e])), r = new Set(om.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+	let n = new Set($.flatMap((e) => t[e])), r = new Set($.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3166,64 +3167,64 @@ function fm(e, t) {
 // src/desk/list/Line.tsx
 var pm = 300;
 function mm({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, p = Y(i), m = e.model.typists.value.has(c), h = a?.by === e.facts.value.customer, g = K(() => !a || h ? a?.text ?? "" : f(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? J("line.writes") : s === "taking" ? J("line.taking") : g), y = j("span", {
+	let { nick: i, last: a, since: o, phase: s, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = q(i), m = e.model.typists.value.has(l), h = a?.by === e.facts.value.customer, g = I(() => !a || h ? a?.text ?? "" : gi(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? K("line.writes") : s === "taking" ? K("line.taking") : g), y = H("span", {
 		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && j("b", {
+		children: [_ && H("b", {
 			class: "draft",
-			children: [J("line.draft"), " "]
+			children: [K("line.draft"), " "]
 		}), v]
-	}), b = o && !n ? le(o) : 0, S = lo(e.facts.value);
-	return j("li", { children: j("button", {
+	}), b = o && !n ? c(o) : 0, x = uo(e.facts.value);
+	return H("li", { children: H("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${S || b >= pm ? "hot" : b >= pm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${x || b >= pm ? "hot" : b >= pm * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": S ? 1 : b / pm },
+		style: { "--t": x ? 1 : b / pm },
 		onClick: () => r(e.session),
 		children: [
-			j(aa, { channel: u }),
-			j("span", {
+			H(ri, { channel: d }),
+			H("span", {
 				class: "name",
 				children: [
-					j("b", {
+					H("b", {
 						class: "cut",
 						dir: "auto",
 						children: p
 					}),
-					d > 0 && j("span", {
+					f > 0 && H("span", {
 						class: "count",
-						children: [d, j("span", {
+						children: [f, H("span", {
 							class: "unseen",
-							children: [" ", J("line.unread", { count: d })]
+							children: [" ", K("line.unread", { count: f })]
 						})]
 					}),
-					j(q, {
-						channel: u,
+					H(G, {
+						channel: d,
 						bare: !0
 					}),
-					S && j("span", {
+					x && H("span", {
 						class: "overdue",
-						children: J("line.overdue")
+						children: K("line.overdue")
 					}),
-					l && j("span", {
-						class: `invited ${l}`,
-						children: J(`invite.${l}`)
+					u && H("span", {
+						class: `invited ${u}`,
+						children: K(`invite.${u}`)
 					}),
 					n && y
 				]
 			}),
-			j("span", {
+			H("span", {
 				class: "time",
-				children: o && !n ? x(b) : a && j(hm, { at: a.at })
+				children: o && !n ? F(b) : a && H(hm, { at: a.at })
 			}),
 			!n && y
 		]
 	}) });
 }
 function hm({ at: e }) {
-	let t = Math.floor(le(e) / 60);
-	return t < 1 ? j(W, { children: J("line.now") }) : t < 60 ? j(W, { children: J("line.minutes", { minutes: t }) }) : j(W, { children: p(e, M.value) === 0 ? o(e) : ae(e, M.value) });
+	let t = Math.floor(c(e) / 60);
+	return t < 1 ? H(W, { children: K("line.now") }) : t < 60 ? H(W, { children: K("line.minutes", { minutes: t }) }) : H(W, { children: un(e, u.value) === 0 ? dt(e) : nt(e, u.value) });
 }
 // src/desk/list/Lines.tsx
 var gm = 8e3, _m = {
@@ -3234,58 +3235,58 @@ var gm = 8e3, _m = {
 };
 function eh({ desk: e, onCommands: t, onOpen: n }) {
 	let { order: r, onPointer: i, onRest: a } = rh(e), { value: o } = e.offers;
-	return j("aside", {
+	return H("aside", {
 		class: "lines",
-		"aria-label": J("list.title"),
+		"aria-label": K("list.title"),
 		children: [
-			j("h1", {
+			H("h1", {
 				class: "unseen",
-				children: J("list.title")
+				children: K("list.title")
 			}),
-			j(uc, {
+			H(dc, {
 				desk: e,
 				onCommands: t
 			}),
-			j("p", {
+			H("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && ao(o[0], "notify.offer")
+				children: o[0] && oo(o[0], "notify.offer")
 			}),
-			j(th, { desk: e }),
-			j(dc, { desk: e }),
-			j("ul", {
+			H(th, { desk: e }),
+			H(fc, { desk: e }),
+			H("ul", {
 				class: "offers",
-				"aria-label": J("offer.title"),
-				children: o.map((t, n) => j(oo, {
+				"aria-label": K("offer.title"),
+				children: o.map((t, n) => H(so, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			j("div", {
+			H("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					om.map((t) => (t === "waiting" || r[t].length > 0) && j(nh, {
+					$.map((t) => (t === "waiting" || r[t].length > 0) && H(nh, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					j(sl, { desk: e }),
-					j(rm, { desk: e })
+					H(cl, { desk: e }),
+					H(im, { desk: e })
 				]
 			})
 		]
 	});
 }
 function th({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(lo).map(({ nick: e }) => J("sheet.overdue", { name: h(Y(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => J("workbin.wrote", { name: h(Y(e)) }))];
-	return j("p", {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => K("sheet.overdue", { name: U(q(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => K("workbin.wrote", { name: U(q(e)) }))];
+	return H("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
@@ -3293,21 +3294,21 @@ function th({ desk: e }) {
 }
 function nh({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return j("section", {
+	return H("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [j("h2", { children: [
-			j("b", {
+		children: [H("h2", { children: [
+			H("b", {
 				id: i,
-				children: J(`list.${e}`)
+				children: K(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && j("span", { children: J(_m[e]) })
-		] }), j("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && H("span", { children: K(_m[e]) })
+		] }), H("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? j(mm, {
+			return i ? H(mm, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -3317,12 +3318,12 @@ function nh({ part: e, order: t, desk: n, onOpen: r }) {
 	});
 }
 function rh(e) {
-	let t = C(!1), n = z(e.order.peek()), r = z(void 0), { value: i } = e.order;
+	let t = V(!1), n = k(e.order.peek()), r = k(void 0), { value: i } = e.order;
 	n.current = t.value ? fm(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return H(() => a, []), {
+	return A(() => a, []), {
 		order: n.current,
 		onPointer: () => {
 			clearTimeout(r.current), r.current = setTimeout(a, gm), t.value = !0;
@@ -3333,74 +3334,74 @@ function rh(e) {
 // src/desk/list/Status.tsx
 var ih = 2, ah = ({ frame: e }) => e.op === "send" || e.op === "note";
 function oh({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${h(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ah).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ih);
-	return j(W, { children: [
-		t && j("span", { children: [
-			j("b", { children: n }),
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${U(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ah).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ih);
+	return H(W, { children: [
+		t && H("span", { children: [
+			H("b", { children: n }),
 			" ",
-			J(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			K(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		r && j("span", {
+		r && H("span", {
 			class: "cut",
-			children: J("status.external", { names: r })
+			children: K("status.external", { names: r })
 		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => j("span", { children: [
-			R(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => H("span", { children: [
+			E(e),
 			":",
 			" ",
-			t ? J("status.line", {
+			t ? K("status.line", {
 				count: t,
-				time: n ? x(le(n)) : ""
-			}) : J("status.nobody")
+				time: n ? F(c(n)) : ""
+			}) : K("status.nobody")
 		] }, e)),
-		!it.value && j(W, { children: [i > 0 && j("span", { children: J("status.unsent", { count: i }) }), j("button", {
+		!hn.value && H(W, { children: [i > 0 && H("span", { children: K("status.unsent", { count: i }) }), H("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: J("status.try")
+			children: K("status.try")
 		})] }),
-		us.value && $.value !== "off" && j("span", {
+		ds.value && Q.value !== "off" && H("span", {
 			class: "mute",
-			children: J("status.mute")
+			children: K("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
 function sh({ desk: e, entry: t }) {
-	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = Y(i), u = s ? J("workbin.wrote", { name: h(l) }) : J("done.parked", { due: D(o) });
-	return j("section", {
+	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = q(i), u = s ? K("workbin.wrote", { name: U(l) }) : K("done.parked", { due: B(o) });
+	return H("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": J("sheet.title", { name: l }),
+		"aria-label": K("sheet.title", { name: l }),
 		children: [
-			j("header", { children: [
-				j("h2", {
+			H("header", { children: [
+				H("h2", {
 					class: "cut",
 					dir: "auto",
 					children: l
 				}),
-				j(q, { channel: c.channel }),
-				j("span", {
+				H(G, { channel: c.channel }),
+				H("span", {
 					class: "soft cut grow",
-					children: fr(a)
+					children: h(a)
 				})
 			] }),
-			j(hu, { session: r }, c.last_activity),
-			j("div", {
+			H(gu, { session: r }, c.last_activity),
+			H("div", {
 				class: "done row",
 				children: [
-					j("span", {
+					H("span", {
 						class: "grow",
-						children: n ? u : J("workbin.gone")
+						children: n ? u : K("workbin.gone")
 					}),
-					n && j(V, {
+					n && H(L, {
 						primary: !0,
 						disabled: e.pulling.value.has(r),
 						onClick: () => void e.pull(r),
-						children: J("workbin.resume")
+						children: K("workbin.resume")
 					}),
-					j(V, {
+					H(L, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: J("done.close")
+						children: K("done.close")
 					})
 				]
 			})
@@ -3409,69 +3410,69 @@ function sh({ desk: e, entry: t }) {
 }
 // src/desk/sheet/Empty.tsx
 function ch({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? ol(e)[0], [r] = e.offers.value;
-	return r ? j("section", {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? sl(e)[0], [r] = e.offers.value;
+	return r ? H("section", {
 		class: "sheet wide",
-		"aria-label": J("empty.title"),
-		children: j("div", {
+		"aria-label": K("empty.title"),
+		children: H("div", {
 			class: "empty",
 			children: [
-				j(lh, {}),
-				j("h2", { children: ao(r, "title.offer") }),
-				j("p", { children: J("empty.offer", { key: X("accept") }) })
+				H(lh, {}),
+				H("h2", { children: oo(r, "title.offer") }),
+				H("p", { children: K("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : j("section", {
+	}) : H("section", {
 		class: "sheet wide",
-		"aria-label": J("empty.title"),
-		children: j("div", {
+		"aria-label": K("empty.title"),
+		children: H("div", {
 			class: "empty",
 			children: [
-				j(lh, {}),
-				j("h2", { children: J(n ? "empty.some" : "empty.nobody") }),
-				j("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && j(V, {
+				H(lh, {}),
+				H("h2", { children: K(n ? "empty.some" : "empty.nobody") }),
+				H("p", { children: K(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && H(L, {
 					primary: !0,
 					onClick: () => {
-						ic(), e.go("ready");
+						ac(), e.go("ready");
 					},
-					children: J("own.go")
+					children: K("own.go")
 				})
 			]
 		})
 	});
 }
-var lh = () => j("svg", {
+var lh = () => H("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		j("path", {
+		H("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		j("path", {
+		H("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		j("path", {
+		H("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		j("path", {
+		H("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		j("path", {
+		H("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 }), uh = 10, dh = 3e4, fh = [200, 2e3], ph = class {
 	constructor() {
-		k(this, "resource", new ii(() => this.read())), k(this, "listings", O(() => this.resource.data.value ?? [])), k(this, "unread", O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), k(this, "colleague", P("")), k(this, "pages", new Map()), k(this, "timers", []), k(this, "poll", void 0);
+		P(this, "resource", new fn(() => this.read())), P(this, "listings", O(() => this.resource.data.value ?? [])), P(this, "unread", O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), P(this, "colleague", t("")), P(this, "pages", new Map()), P(this, "timers", []), P(this, "poll", void 0);
 	}
 	start() {
 		this.poll = setInterval(() => document.hidden || void this.resource.load(), dh);
@@ -3495,15 +3496,15 @@ var lh = () => j("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!G.peek()?.services.some((e) => e.async)) return [];
-		tn.value = (await an("GET /v1/workbins", {})).workbins;
-		let e = tn.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!z.peek()?.services.some((e) => e.async)) return [];
+		i.value = (await ce("GET /v1/workbins", {})).workbins;
+		let e = i.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await an("GET /v1/workbins/{workbin}", {
+			let e = await ce("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
@@ -3521,7 +3522,7 @@ var lh = () => j("svg", {
 };
 // src/desk/state/board.ts
 async function mh(e) {
-	await ur() && e.send({
+	await ht() && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -3529,12 +3530,12 @@ async function mh(e) {
 // src/desk/state/conversation.ts
 var hh = class {
 	constructor(e, n, r) {
-		k(this, "session", void 0), k(this, "model", void 0), k(this, "facts", void 0), k(this, "unread", void 0), k(this, "to", P("all")), k(this, "fresh", P(void 0)), k(this, "past", P(null)), k(this, "dialog", P(null)), k(this, "store", void 0), k(this, "seen", P(0)), k(this, "next", co), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
+		P(this, "session", void 0), P(this, "model", void 0), P(this, "facts", void 0), P(this, "unread", void 0), P(this, "to", t("all")), P(this, "fresh", t(void 0)), P(this, "past", t(null)), P(this, "dialog", t(null)), P(this, "store", void 0), P(this, "seen", t(0)), P(this, "next", lo), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
 			serverStarts: r,
 			onEvent: (e) => {
-				this.next = uo(this.next, e, n.agent);
+				this.next = fo(this.next, e, n.agent);
 			}
-		}), this.facts = O(() => this.model.events.value.length ? this.next : co), t(() => {
+		}), this.facts = O(() => this.model.events.value.length ? this.next : lo), R(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
@@ -3543,7 +3544,7 @@ var hh = class {
 		}), this.unread = O(() => this.news().length);
 	}
 	draft(e) {
-		return b(this.store, `session.${this.session}.draft.${e}`);
+		return pi(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3566,7 +3567,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return Z(e) && rr(e.service)?.async === !0;
+		return X(e) && ne(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -3576,11 +3577,11 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let n = this.lastShown, r = t(() => {
+		let t = this.lastShown, n = R(() => {
 			this.model.outbox.value;
-			let t = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || t.some(({ error: e }) => e);
-			!a && (i || t.length > 0) || queueMicrotask(() => {
-				r(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: n });
+			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
+			!a && (i || r.length > 0) || queueMicrotask(() => {
+				n(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: t });
 			});
 		});
 	}
@@ -3600,26 +3601,26 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		this.fresh.value = this.news().at(-1);
 	}
 	news() {
-		let { customer: e, read: t, consults: r } = this.facts.value, i = Math.max(t, this.seen.value), { value: a } = this.model.events, o = [];
-		for (let t = a.length - 1; t >= 0; --t) {
-			let s = a[t];
-			if (!s || s.seq <= i) break;
-			let c = r.some(({ consult: e }) => e < s.seq) && s.audience === "staff";
-			(s.type === "attachment_pending" || n(s) !== null && !("attachment" in s)) && (s.by === e || c && !this.model.isMine(s.by)) && o.push(s.seq);
+		let { customer: e, read: t, consults: n } = this.facts.value, r = Math.max(t, this.seen.value), { value: i } = this.model.events, a = [];
+		for (let t = i.length - 1; t >= 0; --t) {
+			let o = i[t];
+			if (!o || o.seq <= r) break;
+			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
+			(o.type === "attachment_pending" || ut(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
-		return o;
+		return a;
 	}
 }, gh = 2e3, _h = class {
 	constructor() {
-		k(this, "all", P([])), k(this, "told", new Set());
+		P(this, "all", t([])), P(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? s.now()
+			heard: t?.heard ?? re.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - s.now() + gh);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - re.now() + gh);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3648,7 +3649,7 @@ function ng(e, t) {
 // src/desk/state/desk.ts
 var rg = 10, ig = 3e3, ag = 300, og = class {
 	constructor(e, n = null) {
-		k(this, "agent", void 0), k(this, "socket", void 0), k(this, "store", void 0), k(this, "conversations", P(new Map())), k(this, "own", P(null)), k(this, "wanted", P(null)), k(this, "board", P(null)), k(this, "trouble", P("")), k(this, "tab", void 0), k(this, "chosen", P(null)), k(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), k(this, "order", void 0), k(this, "offered", new _h()), k(this, "offers", this.offered.all), k(this, "workbins", new ph()), k(this, "preview", P(null)), k(this, "newMessage", P(null)), k(this, "pulling", P(new Set())), k(this, "since", Date.now()), k(this, "reading", void 0), k(this, "ends", []), k(this, "only", void 0), k(this, "wantsToWrite", !1), this.only = n, this.agent = e.agent, this.store = new ri("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ri("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = n ?? this.tab.get("chosen"), this.socket = new un(e, {
+		P(this, "agent", void 0), P(this, "socket", void 0), P(this, "store", void 0), P(this, "conversations", t(new Map())), P(this, "own", t(null)), P(this, "wanted", t(null)), P(this, "board", t(null)), P(this, "trouble", t("")), P(this, "tab", void 0), P(this, "chosen", t(null)), P(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), P(this, "order", void 0), P(this, "offered", new _h()), P(this, "offers", this.offered.all), P(this, "workbins", new ph()), P(this, "preview", t(null)), P(this, "newMessage", t(null)), P(this, "pulling", t(new Set())), P(this, "since", Date.now()), P(this, "reading", void 0), P(this, "ends", []), P(this, "only", void 0), P(this, "wantsToWrite", !1), this.only = n, this.agent = e.agent, this.store = new x("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new x("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = n ?? this.tab.get("chosen"), this.socket = new pe(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3657,12 +3658,12 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(t(() => this.tab.set("chosen", this.chosen.value)), t(() => this.keepFinished(this.order.value.finished)), t(() => this.read()), t(() => {
-			as.value && rt(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(R(() => this.tab.set("chosen", this.chosen.value)), R(() => this.keepFinished(this.order.value.finished)), R(() => this.read()), R(() => {
+			os.value && d(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ur()))), ng(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ht()))), ng(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3670,7 +3671,7 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return s.now();
+		return re.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > ig;
@@ -3678,12 +3679,12 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		st(() => {
+		l(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		st(() => {
+		l(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3695,12 +3696,12 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await cn("POST /v1/sessions/{session}/pull", {
+				await _("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: d() }
+					body: { id: cn() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = a(e);
+				this.trouble.value = er(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3710,7 +3711,7 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = om.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = $.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3732,22 +3733,22 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: d(),
+			id: cn(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await cn("POST /v1/agents/me/state", { body: n });
+			await _("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof pt && (this.trouble.value = A(e.details));
+			e instanceof ue && (this.trouble.value = ie(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), st(() => {
+		t.delete(e), l(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3757,7 +3758,7 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && as.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), ag));
+		e && os.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), ag));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -3765,11 +3766,11 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		let r = new hh(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
-	watchRefusal({ session: e, model: n }) {
-		let r = t(() => {
-			let t = n.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
-			(n.events.value.length !== 0 || t) && queueMicrotask(() => {
-				r(), t && (this.trouble.value = A(t.refusal ?? {}), n.withdraw(t), n.events.value.length === 0 && this.close(e));
+	watchRefusal({ session: e, model: t }) {
+		let n = R(() => {
+			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
+			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
+				n(), r && (this.trouble.value = ie(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
@@ -3800,59 +3801,59 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	}
 };
 function sg({ desk: e }) {
-	let t = C(null), n = C(!1), r = C(null), i = C(!1), a = C(!0), { value: o } = e.current, { value: s } = e.preview, c = K(() => ({
-		showCommands: () => t.value = t.value ? null : cf(e, c),
+	let t = V(null), n = V(!1), r = V(null), i = V(!1), a = V(!0), { value: o } = e.current, { value: s } = e.preview, c = I(() => ({
+		showCommands: () => t.value = t.value ? null : lf(e, c),
 		showKeys: () => n.value = !0,
 		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), l = tr((t) => {
+	}), [e]), l = T((t) => {
 		e.choose(t), a.value = !1;
 	}, [e]);
-	return H(() => {
+	return A(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ro(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), ff(r, e, c) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : io(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), pf(r, e, c) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), H(() => {
+	}, [e]), A(() => {
 		i.value = !1, a.value = o === null && s === null;
-	}, [o, s]), j(dr, {
+	}, [o, s]), H(tt, {
 		page: "",
 		socket: e.socket,
-		status: j(oh, { desk: e }),
+		status: H(oh, { desk: e }),
 		onKeys: c.showKeys,
 		class: "desk",
 		children: [
-			j("main", {
+			H("main", {
 				class: a.value ? "shows-list" : "",
 				children: [
-					j(eh, {
+					H(eh, {
 						desk: e,
 						onCommands: c.showCommands,
 						onOpen: l
 					}),
-					o ? j("div", {
+					o ? H("div", {
 						class: "panel",
 						"data-phase": o.facts.value.phase,
 						"data-session": o.session,
-						children: [j(_d, {
+						children: [H(ef, {
 							desk: e,
 							one: o,
 							onList: () => a.value = !0,
 							onPerson: () => c.showPerson()
-						}), j(_p, {
+						}), H(em, {
 							desk: e,
 							one: o,
 							isOpen: i.value,
 							onClose: () => i.value = !1
 						})]
-					}, o.session) : s ? j(sh, {
+					}, o.session) : s ? H(sh, {
 						desk: e,
 						entry: s
-					}, s.session) : j(ch, { desk: e }),
-					j(ip, { desk: e })
+					}, s.session) : H(ch, { desk: e }),
+					H(ap, { desk: e })
 				]
 			}),
-			t.value && j(np, {
+			t.value && H(rp, {
 				all: t.value,
 				customer: o?.facts.value.nick ?? "",
 				onContact: (e) => {
@@ -3860,13 +3861,13 @@ function sg({ desk: e }) {
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && j(pa, {
+			r.value && H(di, {
 				summary: r.value,
 				conversation: o && e.isActive(o.session) ? {
 					session: o.session,
-					name: Y(o.facts.value.nick)
+					name: q(o.facts.value.nick)
 				} : void 0,
-				actions: j(li, {
+				actions: H(sr, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3875,31 +3876,31 @@ function sg({ desk: e }) {
 						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${mt("history")}?session=${e}`),
+				onOpen: ({ session: e }) => window.open(`${gt("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
-			j(rp, { desk: e }),
-			n.value && j(gf, { onClose: () => n.value = !1 })
+			H(ip, { desk: e }),
+			n.value && H(_f, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
 var cg = document.getElementById("page");
-await sr(navigator.languages, r), cg && gt(j(
+await o(navigator.languages, me), cg && r(H(
 	// src/desk/Page.tsx
 	function() {
-		let e = I.value?.agent, { value: t } = tm, n = K(() => I.value ? new og(I.value, t) : null, [e, t]);
-		return H(() => {
+		let e = N.value?.agent, { value: t } = nm, n = I(() => N.value ? new og(N.value, t) : null, [e, t]);
+		return A(() => {
 			if (!n) return;
 			n.start();
-			let e = t ? void 0 : ac(n);
+			let e = t ? void 0 : oc(n);
 			return () => {
 				e?.(), n.stop();
 			};
-		}, [n]), n ? t ? j(nm, {
+		}, [n]), n ? t ? H(rm, {
 			desk: n,
 			session: t
-		}, t) : j(sg, { desk: n }, e) : j(lt, {});
+		}, t) : H(sg, { desk: n }, e) : H(en, {});
 	},
 	{}
 ), cg);

@@ -1,8 +1,9 @@
-import { A as e, An as t, Bn as n, Dn as r, Fn as i, Gn as a, In as o, It as s, Jn as c, Kn as l, Ln as u, Lt as d, Mn as f, Nn as p, Pt as m, Sn as h, Tn as g, Un as ee, Wn as te, Xt as _, Yn as v, Zt as y, a as ne, an as b, bn as x, cr as re, d as ie, er as S, fn as C, gt as ae, h as w, hn as T, i as oe, in as E, ir as D, jt as O, ln as se, mn as ce, n as k, nn as le, nt as A, or as j, p as ue, qn as de, r as et, rn as tt, rt as M, s as nt, sn as N, sr as P, t as F, tn as rt, tr as I, vn as it, xn as L, yn as at, yt as R } from "./shared.js";
-import { c as ot, o as st, s as ct, t as z } from "./contacts.js";
-import { d as lt, i as ut, t as dt, v as B } from "./channels.js";
+import { A as e, An as t, At as n, Bn as r, Cn as i, Ft as a, Jt as o, K as s, Mt as c, Nt as l, Pn as u, Rn as d, Rt as f, Sn as p, Tn as m, Tt as h, U as g, Ut as _, Vt as v, Wt as y, Xt as ee, Yt as b, Zt as x, a as te, an as ne, at as S, bn as re, c as ie, cn as C, ct as ae, dn as oe, dt as se, en as ce, f as w, fn as le, h as T, hn as E, i as D, jn as O, jt as ue, k, kt as de, nn as et, o as tt, qt as nt, r as A, sn as rt, un as it, ut as at, wn as j, wt as M, xn as N, yn as ot, zn as P } from "./shared.js";
+import { c as st, o as ct, s as lt, t as F } from "./contacts.js";
+import { a as ut, r as dt, t as en } from "./talk.js";
+import { d as tn, i as nn, t as rn, v as I } from "./channels.js";
 // src/history/i18n.ts
-var V = te({
+var L = re({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -77,7 +78,7 @@ var V = te({
 	"contacts.title": "Contacts",
 	"contacts.open": "Contact",
 	"sum.tags": "Tags"
-}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), H = [
+}, { de: () => ot(() => import("./history-de.js"), [], import.meta.url) }), R = [
 	"from",
 	"to",
 	"contact",
@@ -86,232 +87,232 @@ var V = te({
 	"service",
 	"state",
 	"disposition"
-], en = [
+], an = [
 	"open",
 	"offline",
 	"closed"
-], U = /^\d{4}-\d{2}-\d{2}$/;
-function tn(e, t = 0) {
-	if (!U.test(e)) return null;
+], z = /^\d{4}-\d{2}-\d{2}$/;
+function on(e, t = 0) {
+	if (!z.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function W(e) {
+function B(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function nn(e) {
+function sn(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${W(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${B(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
-function G(e, t) {
-	let n = tn(t, +(e === "to"));
-	return n ? nn(n) : "";
+function V(e, t) {
+	let n = on(t, +(e === "to"));
+	return n ? sn(n) : "";
 }
-function K(e, t) {
-	if (U.test(t)) return t;
+function H(e, t) {
+	if (z.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : W(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : B(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function rn(e) {
+function cn(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function an(e) {
+function U(e) {
 	let t = new URLSearchParams();
-	for (let n of H) {
+	for (let n of R) {
 		let r = e[n];
 		if (r) {
 			if (n === "contact") {
-				let [e, n] = rn(r);
+				let [e, n] = cn(r);
 				t.set(`contact.${e}`, n);
-			} else U.test(r) && (n === "from" || n === "to") ? t.set(n, G(n, r)) : t.set(n, r);
+			} else z.test(r) && (n === "from" || n === "to") ? t.set(n, V(n, r)) : t.set(n, r);
 		}
 	}
 	return t;
 }
-function on({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
+function W({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(z.test(t) && t === e);
 }
 // src/history/finder/Chips.tsx
-var sn = (e, t) => {
-	let n = K(e, t);
+var G = (e, t) => {
+	let n = H(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(l.value, i).format(r);
+	return new Intl.DateTimeFormat(p.value, i).format(r);
 };
-function cn(e, t) {
+function ln(e, t) {
 	switch (e) {
-		case "from": return V("filter.fromIs", { day: sn("from", t) });
-		case "to": return V("filter.toIs", { day: sn("to", t) });
-		case "agent": return y(t);
-		case "queue": return E(t);
-		case "service": return N(t);
+		case "from": return L("filter.fromIs", { day: G("from", t) });
+		case "to": return L("filter.toIs", { day: G("to", t) });
+		case "agent": return h(t);
+		case "queue": return c(t);
+		case "service": return a(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? V(`state.${t}`) : t;
-		case "disposition": return b(t);
+		].includes(t) ? L(`state.${t}`) : t;
+		case "disposition": return l(t);
 		default: return t;
 	}
 }
-function ln() {
-	let e = k.value;
-	return _(P, { children: H.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let n = cn(t, e[t] ?? ""), r = V("filter.away", { filter: `${V(`filter.${t}`)} ${a(n)}` });
-		return _("button", {
+function un() {
+	let e = D.value;
+	return M(P, { children: R.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let n = ln(t, e[t] ?? ""), r = L("filter.away", { filter: `${L(`filter.${t}`)} ${N(n)}` });
+		return M("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": r,
 			title: r,
-			onClick: () => F({ [t]: "" }, { step: !0 }),
-			children: [_("span", {
+			onClick: () => A({ [t]: "" }, { step: !0 }),
+			children: [M("span", {
 				dir: "auto",
 				children: n
-			}), _(ae, { size: "small" })]
+			}), M(g, { size: "small" })]
 		}, t);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function un({ text: e }) {
-	let { contacts: t } = st(e), n = c(null), r = () => n.value = null;
-	return _(P, { children: [t.length > 0 && _("ul", {
+function dn({ text: e }) {
+	let { contacts: t } = ct(e), n = j(null), r = () => n.value = null;
+	return M(P, { children: [t.length > 0 && M("ul", {
 		class: "contact-hits",
-		"aria-label": V("contacts.title"),
-		children: t.map((e) => _("li", { children: _("button", {
+		"aria-label": L("contacts.title"),
+		children: t.map((e) => M("li", { children: M("button", {
 			type: "button",
 			class: "button bare",
 			onClick: () => n.value = e,
 			children: [
-				_(O, {}),
-				_("b", {
+				M(S, {}),
+				M("b", {
 					class: "cut",
 					dir: "auto",
-					children: ot(e)
+					children: st(e)
 				}),
-				_("span", {
+				M("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: ct(e)
+					children: lt(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), n.value && _(z, {
+	}), n.value && M(F, {
 		summary: n.value,
 		onOpen: ({ session: e }) => {
-			r(), F({ session: e }, { step: !0 });
+			r(), A({ session: e }, { step: !0 });
 		},
 		onClose: r
 	})] });
 }
 // src/history/finder/Filters.tsx
-function dn() {
-	return _(w, {
-		label: V("filter.add"),
-		icon: m,
+function er() {
+	return M(w, {
+		label: L("filter.add"),
+		icon: ae,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: _(er, { held: k.value }, JSON.stringify(k.value))
+		children: M(tr, { held: D.value }, JSON.stringify(D.value))
 	});
 }
-function er({ held: e }) {
-	let t = c(e.agent ? y(e.agent) : ""), n = c(""), r = rt.value, i = (r?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function tr({ held: t }) {
+	let n = j(t.agent ? h(t.agent) : ""), r = j(""), i = de.value, o = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), o = [...new Set(r?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), s = V("filter.any"), l = (e) => {
-		let t = new FormData(e), r = (e) => String(t.get(e) ?? "").trim(), o = r("agent"), s = ue(i, o);
-		if (o && i.length && !s) {
-			n.value = V("filter.unknown", { name: a(o) });
+	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), u = L("filter.any"), d = (e) => {
+		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), a = ut(o, i);
+		if (i && o.length && !a) {
+			r.value = L("filter.unknown", { name: N(i) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
-		let c = [
+		let s = [
 			"queue",
 			"service",
 			"state",
 			"disposition"
-		].map((e) => [e, r(e)]);
-		F({
-			...Object.fromEntries(c),
-			from: G("from", r("from")),
-			to: G("to", r("to")),
-			agent: s?.value ?? o,
+		].map((e) => [e, n(e)]);
+		A({
+			...Object.fromEntries(s),
+			from: V("from", n("from")),
+			to: V("to", n("to")),
+			agent: a?.value ?? i,
 			session: ""
 		}, { step: !0 });
 	};
-	return _("form", {
-		"aria-label": V("filter.title"),
+	return M("form", {
+		"aria-label": L("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), l(e.currentTarget);
+			e.preventDefault(), d(e.currentTarget);
 		},
 		children: [
-			_("div", {
+			M("div", {
 				class: "two",
-				children: [_(M, {
-					label: V("filter.from"),
+				children: [M(e, {
+					label: L("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: K("from", e.from ?? "")
-				}), _(M, {
-					label: V("filter.to"),
+					defaultValue: H("from", t.from ?? "")
+				}), M(e, {
+					label: L("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: K("to", e.to ?? "")
+					defaultValue: H("to", t.to ?? "")
 				})]
 			}),
-			ce.value && _(tr, {
-				agents: i,
-				text: t,
-				trouble: n
+			_.value && M(nr, {
+				agents: o,
+				text: n,
+				trouble: r
 			}),
-			_("div", {
+			M("div", {
 				class: "two",
 				children: [
-					_(q, {
+					M(K, {
 						name: "queue",
-						held: e,
-						any: s,
-						all: r?.queues.map(({ queue: e }) => [e, E(e)])
+						held: t,
+						any: u,
+						all: i?.queues.map(({ queue: e }) => [e, c(e)])
 					}),
-					_(q, {
+					M(K, {
 						name: "service",
-						held: e,
-						any: s,
-						all: r?.services.map(({ service: e }) => [e, N(e)])
+						held: t,
+						any: u,
+						all: i?.services.map(({ service: e }) => [e, a(e)])
 					}),
-					_(q, {
+					M(K, {
 						name: "state",
-						held: e,
-						any: s,
-						all: en.map((e) => [e, V(`state.${e}`)])
+						held: t,
+						any: u,
+						all: an.map((e) => [e, L(`state.${e}`)])
 					}),
-					_(q, {
+					M(K, {
 						name: "disposition",
-						held: e,
-						any: s,
-						all: o.length ? o.map((e) => [e, b(e)]) : void 0
+						held: t,
+						any: u,
+						all: s.length ? s.map((e) => [e, l(e)]) : void 0
 					})
 				]
 			}),
-			_(A, {
+			M(k, {
 				type: "submit",
 				primary: !0,
-				children: V("filter.go")
+				children: L("filter.go")
 			})
 		]
 	});
 }
-function tr({ agents: e, text: t, trouble: n }) {
-	return _(ie, {
+function nr({ agents: e, text: t, trouble: n }) {
+	return M(dt, {
 		name: "agent",
-		label: V("filter.agent"),
+		label: L("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -320,327 +321,327 @@ function tr({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function q({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = V(`filter.${e}`);
-	if (!r) return _(M, {
-		label: a,
-		name: e,
-		defaultValue: i
+function K({ name: t, held: n, any: r, all: i }) {
+	let a = n[t] ?? "", o = L(`filter.${t}`);
+	if (!i) return M(e, {
+		label: o,
+		name: t,
+		defaultValue: a
 	});
-	let o = r.map(([e = "", t = e]) => ({
+	let s = i.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return i && !o.some((e) => e.value === i) && o.push({
-		value: i,
-		label: i
-	}), _(M, {
-		label: a,
-		name: e,
-		choices: o,
-		emptyLabel: n,
-		value: i
-	}, o.length);
+	return a && !s.some((e) => e.value === a) && s.push({
+		value: a,
+		label: a
+	}), M(e, {
+		label: o,
+		name: t,
+		choices: s,
+		emptyLabel: r,
+		value: a
+	}, s.length);
 }
 // src/history/opening.ts
-var nr = 20, rr = 5, ir = 3, ar = 200;
-function or(t) {
-	let n = t.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), r = ut(t).events.find((t) => e(t) && n.some(({ party: e }) => e === t.by));
+var rr = 20, ir = 5, ar = 3, or = 200;
+function q(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = nn(e).events.find((e) => T(e) && t.some(({ party: t }) => t === e.by));
 	return {
-		nick: n[0]?.nick ?? "",
-		text: ((r && e(r)) ?? "").slice(0, ar)
+		nick: t[0]?.nick ?? "",
+		text: ((n && T(n)) ?? "").slice(0, or)
 	};
 }
 async function sr(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < rr && t(); r += 1) {
-		let t = await C("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < ir && t(); r += 1) {
+		let t = await v("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: nr,
+				limit: rr,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || or(n).text) break;
+		if (n.push(...t.events), !t.more || q(n).text) break;
 		i = t.next;
 	}
-	return or(n);
+	return q(n);
 }
-var J = [], cr = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", lr = [
+var J = [], Y = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", cr = [
 	"new",
 	"open",
 	"offline"
 ];
-function ur({ head: e }) {
-	let { session: t, service: r, queue: a, agents: o, disposition: s, started: l, messages: d, state: f } = e, m = c(null);
-	j(() => {
+function lr({ head: e }) {
+	let { session: t, service: n, queue: r, agents: i, disposition: o, started: s, messages: u, state: f } = e, p = j(null);
+	d(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < ir ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => L(() => sr(e, t))).catch(() => null);
+			let n = (J.length < ar ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => ee(() => sr(e, t))).catch(() => null);
 			return J.push(n), n;
 		}(t, () => e).then((t) => {
-			e && t && (m.value = t);
+			e && t && (p.value = t);
 		}), () => {
 			e = !1;
 		};
-	}, [t, d]);
-	let h = k.value.session === t, g = `?${new URLSearchParams({
-		...k.value,
+	}, [t, u]);
+	let m = D.value.session === t, g = `?${new URLSearchParams({
+		...D.value,
 		session: t
-	})}`, ee = a ? E(a) : N(r), te = s && b(s) || (lr.includes(f) ? V(`state.${f}`) : ""), v = i(l, Date.now()) < 2;
-	return _("li", { children: _("a", {
+	})}`, _ = r ? c(r) : a(n), v = o && l(o) || (cr.includes(f) ? L(`state.${f}`) : ""), y = it(s, Date.now()) < 2;
+	return M("li", { children: M("a", {
 		class: "hit",
 		href: g,
-		"aria-current": h ? "true" : void 0,
+		"aria-current": m ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), F({ session: t }, { step: !k.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), A({ session: t }, { step: !D.value.session }));
 		},
 		children: [
-			_("b", {
+			M("b", {
 				class: "cut",
 				dir: "auto",
-				children: cr(e, m.value?.nick) || V("finds.customer")
+				children: Y(e, p.value?.nick) || L("finds.customer")
 			}),
-			_("time", {
-				dateTime: l,
-				title: u(l),
-				children: v ? `${p(l)}, ${n(l)}` : p(l)
+			M("time", {
+				dateTime: s,
+				title: le(s),
+				children: y ? `${C(s)}, ${E(s)}` : C(s)
 			}),
-			_("span", {
+			M("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: m.value?.text
+				children: p.value?.text
 			}),
-			_("span", {
+			M("span", {
 				class: "cut",
 				children: [
-					_(B, { channel: e.channel }),
+					M(I, { channel: e.channel }),
 					" ",
-					[ee, o.map(y).join(", ")].filter(Boolean).join(", ")
+					[_, i.map(h).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			_("span", {
+			M("span", {
 				class: "end",
 				dir: "auto",
-				children: te || V("finds.messages", { count: d })
+				children: v || L("finds.messages", { count: u })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var dr = 500, ei = 1e6, Y = S(null);
-async function X(e) {
+var ur = 500, dr = 1e6, X = t(null);
+async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${T.peek()?.token ?? ""}` }, i = await fetch(new URL(e, g), { headers: n }).catch(() => null);
-		if (i?.ok) return i;
-		if (i && i.status < 500 && i.status !== 429) throw new x(i.status, await i.json().catch(() => null));
-		if (t === 8) throw new x(i?.status ?? 0);
-		await r(250 * 2 ** t);
+		let n = { Authorization: `Bearer ${y.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ce), { headers: n }).catch(() => null);
+		if (r?.ok) return r;
+		if (r && r.status < 500 && r.status !== 429) throw new b(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new b(r?.status ?? 0);
+		await et(250 * 2 ** t);
 	}
 }
-var ti = (e) => X(`${e}&bom=true`).catch((t) => t instanceof x && !t.retryable ? X(e) : Promise.reject(t));
-function Z(e, t, n) {
+var ei = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof b && !t.retryable ? Z(e) : Promise.reject(t));
+function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
 		href: r,
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var ni = (e) => e.slice(e.indexOf("\n") + 1), ri = (e) => e.split("\n").length - 1;
-async function ii(e, t) {
-	Y.value = { rows: 0 };
-	let n = an(e);
-	n.set("limit", String(dr)), n.set("format", t);
+var ti = (e) => e.slice(e.indexOf("\n") + 1), ni = (e) => e.split("\n").length - 1;
+async function ri(e, t) {
+	X.value = { rows: 0 };
+	let n = U(e);
+	n.set("limit", String(ur)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? ti : X)(`v1/records?${n}`), o;
-			if (Y.value === null) return !1;
+			let a = await (i && t === "csv" ? ei : Z)(`v1/records?${n}`), o;
+			if (X.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : ni(t)), o = ri(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : ti(t)), o = ni(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (Y.value = { rows: Y.value.rows + o }, Y.value.rows >= ei) break;
+			if (X.value = { rows: X.value.rows + o }, X.value.rows >= dr) break;
 		}
-		return t === "csv" ? Z(r, "text/csv;charset=utf-8", "conversations.csv") : Z([
+		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
 			"[\n",
 			r.join(",\n"),
 			"\n]\n"
 		], "application/json", "conversations.json"), !0;
 	} finally {
-		Y.value = null;
+		X.value = null;
 	}
 }
-async function ai(e, t) {
-	let n = await X(`v1/records/${e}/transcript?format=${t}`);
-	Z([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
+async function ii(e, t) {
+	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
+	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function oi() {
-	let e = c(!1), t = (t) => {
-		e.value = !1, ii(k.value, t).catch(() => e.value = !0);
+function ai() {
+	let e = j(!1), t = (t) => {
+		e.value = !1, ri(D.value, t).catch(() => e.value = !0);
 	};
-	return Y.value ? _("span", {
+	return X.value ? M("span", {
 		class: "row",
 		role: "status",
-		children: [V("save.goes", { count: Y.value.rows }), _(A, {
+		children: [L("save.goes", { count: X.value.rows }), M(k, {
 			bare: !0,
 			small: !0,
-			onClick: () => Y.value = null,
-			children: V("save.stop")
+			onClick: () => X.value = null,
+			children: L("save.stop")
 		})]
-	}) : _(P, { children: [e.value && _("span", {
+	}) : M(P, { children: [e.value && M("span", {
 		role: "alert",
-		children: V("save.failed")
-	}), _(w, {
-		label: V("save.title"),
-		icon: R,
+		children: L("save.failed")
+	}), M(w, {
+		label: L("save.title"),
+		icon: s,
 		worded: !0,
-		children: [_(A, {
+		children: [M(k, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: V("save.csv")
-		}), _(A, {
+			children: L("save.csv")
+		}), M(k, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: V("save.json")
+			children: L("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Finder.tsx
-function si({ finds: e }) {
-	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
-	return _("section", {
+function oi({ finds: e }) {
+	let t = e.heads.value, r = e.state.value, i = r === "all" || r === "more";
+	return M("section", {
 		class: "finder",
-		"aria-label": V("finds.title"),
+		"aria-label": L("finds.title"),
 		children: [
-			_(ci, {}),
-			le() && _(un, { text: k.value.contact ?? "" }),
-			_("div", {
+			M(si, {}),
+			n() && M(dn, { text: D.value.contact ?? "" }),
+			M("div", {
 				class: "chips",
-				children: [_(ln, {}), _(dn, {})]
+				children: [M(un, {}), M(er, {})]
 			}),
-			_("div", {
+			M("div", {
 				class: "count-line",
-				children: [_("span", {
+				children: [M("span", {
 					role: "status",
-					children: [r && t.length > 0 && V(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && V(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && _(oi, {})]
+					children: [i && t.length > 0 && L(r === "all" ? "finds.all" : "finds.some", { count: t.length }), r === "asks" && L(e.isSlow.value ? "finds.slow" : "finds.asks")]
+				}), t.length > 0 && M(ai, {})]
 			}),
-			_("div", {
+			M("div", {
 				class: "roll-list",
 				children: [
-					_(li, { finds: e }),
-					_("ul", { children: t.map((e) => _(ur, { head: e }, e.session)) }),
-					n === "more" && _(ui, { finds: e })
+					M(ci, { finds: e }),
+					M("ul", { children: t.map((e) => M(lr, { head: e }, e.session)) }),
+					r === "more" && M(li, { finds: e })
 				]
 			})
 		]
 	});
 }
-function ci() {
-	let e = D(null), t = k.value.contact ?? "";
-	j(() => {
+function si() {
+	let e = u(null), t = D.value.contact ?? "";
+	d(() => {
 		e.current && e.current.value !== t && (e.current.value = t);
 	}, [t]);
-	let n = () => F({
+	let n = () => A({
 		contact: e.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return _("form", {
+	return M("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
 			e.preventDefault(), n();
 		},
 		children: [
-			_(d, {}),
-			_("input", {
+			M(se, {}),
+			M("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				"aria-label": V("find.label"),
-				placeholder: V("find.hint"),
+				"aria-label": L("find.label"),
+				placeholder: L("find.hint"),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && t && n();
 				}
 			}),
-			_(A, {
+			M(k, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: V("find.go")
+				children: L("find.go")
 			})
 		]
 	});
 }
-function li({ finds: e }) {
-	let t = H.some((e) => k.value[e]), n = t && _(A, {
-		onClick: () => F(Object.fromEntries(H.map((e) => [e, ""])), { step: !0 }),
-		children: V("filter.allAway")
+function ci({ finds: e }) {
+	let t = R.some((e) => D.value[e]), n = t && M(k, {
+		onClick: () => A(Object.fromEntries(R.map((e) => [e, ""])), { step: !0 }),
+		children: L("filter.allAway")
 	});
-	if (on(k.value)) return _(Q, {
-		title: V("finds.backwards"),
-		how: V("finds.backwardsHow"),
+	if (W(D.value)) return M($, {
+		title: L("finds.backwards"),
+		how: L("finds.backwardsHow"),
 		more: n
 	});
 	if (e.state.value === "refused") {
-		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = V("finds.refusedHow", { detail: a((t || r).replace(/\.$/, "")) });
-		return _(Q, {
-			title: V("finds.refused"),
+		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = L("finds.refusedHow", { detail: N((t || r).replace(/\.$/, "")) });
+		return M($, {
+			title: L("finds.refused"),
 			how: i,
 			more: n
 		});
 	}
 	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
 	let r = t ? "none" : "empty";
-	return _(Q, {
-		title: V(`finds.${r}`),
-		how: V(`finds.${r}How`),
+	return M($, {
+		title: L(`finds.${r}`),
+		how: L(`finds.${r}How`),
 		more: n
 	});
 }
-function Q({ title: e, how: t, more: n }) {
-	return _("div", {
+function $({ title: e, how: t, more: n }) {
+	return M("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			_("p", { children: _("b", { children: e }) }),
-			_("p", { children: t }),
+			M("p", { children: M("b", { children: e }) }),
+			M("p", { children: t }),
 			n
 		]
 	});
 }
-function ui({ finds: e }) {
-	let t = D(null);
-	return j(() => {
+function li({ finds: e }) {
+	let t = u(null);
+	return d(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), _("div", {
+	}, []), M("div", {
 		ref: t,
 		class: "more",
-		children: _(A, {
+		children: M(k, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: V("finds.more")
+			children: L("finds.more")
 		})
 	});
 }
 // src/history/finds.ts
-var di = 50, ea = class {
+var ui = 50, di = class {
 	constructor() {
-		h(this, "heads", S([])), h(this, "state", S("asks")), h(this, "refusal", S(null)), h(this, "isSlow", S(!1)), h(this, "asked", ""), h(this, "cursor", null), h(this, "turn", 0);
+		x(this, "heads", t([])), x(this, "state", t("asks")), x(this, "refusal", t(null)), x(this, "isSlow", t(!1)), x(this, "asked", ""), x(this, "cursor", null), x(this, "turn", 0);
 	}
 	async search(e) {
-		let t = an(e).toString();
+		let t = U(e).toString();
 		t === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (this.asked = t, this.cursor = null, await this.load());
 	}
 	async more() {
@@ -652,53 +653,53 @@ var di = 50, ea = class {
 		this.state.value = "asks";
 		let n = Object.fromEntries(new URLSearchParams(this.asked));
 		try {
-			let r = await L(() => C("GET /v1/records", { query: {
+			let r = await ee(() => v("GET /v1/records", { query: {
 				...n,
-				limit: di,
+				limit: ui,
 				cursor: t ?? void 0
 			} }), () => {
 				if (e === this.turn) this.isSlow.value = !0;
-				else throw new x(499);
+				else throw new b(499);
 			});
 			if (e !== this.turn) return;
 			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
 			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof x) || e !== this.turn) return;
-			t.status === 401 && it(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
+			if (!(t instanceof b) || e !== this.turn) return;
+			t.status === 401 && nt(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
 };
 // src/history/sheet/ContactButton.tsx
-function ta({ head: e, name: t }) {
-	let n = c(!1), r = () => n.value = !1;
-	return _(P, { children: [_(A, {
+function ea({ head: e, name: t }) {
+	let n = j(!1), r = () => n.value = !1;
+	return M(P, { children: [M(k, {
 		bare: !0,
-		icon: O,
+		icon: S,
 		onClick: () => n.value = !0,
-		children: V("contacts.open")
-	}), n.value && _(z, {
+		children: L("contacts.open")
+	}), n.value && M(F, {
 		summary: {
 			contact_id: e.contact_id,
 			names: [t],
 			identifiers: []
 		},
-		actions: _(lt, {
+		actions: M(tn, {
 			session: e.session,
 			name: t,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			r(), F({ session: e }, { step: !0 });
+			r(), A({ session: e }, { step: !0 });
 		},
 		onClose: r
 	})] });
 }
 // src/history/sheet/sum.ts
-var na = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function ra(e) {
+var ta = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function na(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -718,168 +719,168 @@ function ra(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = na(n, r || o)), r && (t.talked = na(r, o)), t;
+	return n && (t.waited = ta(n, r || o)), r && (t.talked = ta(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function ia({ session: e }) {
-	let t = c(null), n = c(null), r = c(0);
-	j(() => {
+function ra({ session: e }) {
+	let t = j(null), n = j(null), r = j(0);
+	d(() => {
 		let r = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([C("GET /v1/records/{session}", { path: { session: e } }), et(e)]).then(([e, n]) => {
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([v("GET /v1/records/{session}", { path: { session: e } }), en(e)]).then(([e, n]) => {
 			r && (t.value = {
 				head: e,
 				model: n,
 				at: Date.now()
 			});
 		}, (e) => {
-			let t = !(e instanceof x) || e.retryable;
+			let t = !(e instanceof b) || e.retryable;
 			r && (n.value = t ? "silent" : "gone");
 		}), () => {
 			r = !1;
 		};
 	}, [e, r.value]);
 	let i = () => r.value += 1, { value: a } = t;
-	return _("section", {
+	return M("section", {
 		class: "sheet",
-		"aria-label": V("sheet.title"),
-		children: a ? _(aa, {
+		"aria-label": L("sheet.title"),
+		children: a ? M(ia, {
 			read: a,
 			onAgain: i
-		}, a.at) : _("div", {
+		}, a.at) : M("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && _(A, {
+				e && M(k, {
 					bare: !0,
 					class: "back",
-					onClick: () => F({ session: "" }),
-					children: V("sheet.back")
+					onClick: () => A({ session: "" }),
+					children: L("sheet.back")
 				}),
-				_("p", { children: V(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && _(A, {
+				M("p", { children: L(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && M(k, {
 					onClick: i,
-					children: V("sheet.again")
+					children: L("sheet.again")
 				})
 			]
 		})
 	});
 }
-function aa({ read: { head: e, model: t, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: c, service: l, state: u } = e, d = ra(t.events.value), m = cr(e, d.nick) || V("finds.customer"), h = c ? E(c) : N(l);
-	return _(P, { children: [
-		_("header", { children: [
-			_(A, {
+function ia({ read: { head: e, model: t, at: r }, onAgain: i }) {
+	let { session: o, started: l, queue: u, service: d, state: f } = e, p = na(t.events.value), m = Y(e, p.nick) || L("finds.customer"), h = u ? c(u) : a(d);
+	return M(P, { children: [
+		M("header", { children: [
+			M(k, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: V("sheet.back"),
-				onClick: () => F({ session: "" }),
-				children: _(s, { class: "back-arrow" })
+				iconLabel: L("sheet.back"),
+				onClick: () => A({ session: "" }),
+				children: M(at, { class: "back-arrow" })
 			}),
-			_("h2", {
+			M("h2", {
 				class: "cut",
 				dir: "auto",
 				children: m
 			}),
-			_(B, { channel: e.channel }),
-			_("span", {
+			M(I, { channel: e.channel }),
+			M("span", {
 				class: "soft cut grow",
 				children: [
 					h,
-					p(o),
-					n(o)
+					C(l),
+					E(l)
 				].join(", ")
 			}),
-			le() && ce.value && _(ta, {
+			n() && _.value && M(ea, {
 				head: e,
 				name: m
 			}),
-			_(w, {
-				label: V("save.title"),
-				icon: R,
+			M(w, {
+				label: L("save.title"),
+				icon: s,
 				worded: !0,
-				children: ["json", "xml"].map((e) => _(A, {
+				children: ["json", "xml"].map((e) => M(k, {
 					bare: !0,
-					onClick: () => void ai(a, e).catch(i),
-					children: V("save.one", { kind: e.toUpperCase() })
+					onClick: () => void ii(o, e).catch(i),
+					children: L("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		_(oa, {
+		M(aa, {
 			head: e,
-			all: d
+			all: p
 		}),
-		u !== "closed" && _("p", {
+		f !== "closed" && M("p", {
 			class: "notice",
-			children: [_("span", {
+			children: [M("span", {
 				class: "grow",
-				children: V("sheet.open", { time: f(r) })
-			}), _(A, {
+				children: L("sheet.open", { time: rt(r) })
+			}), M(k, {
 				small: !0,
 				onClick: i,
-				children: V("sheet.reread")
+				children: L("sheet.reread")
 			})]
 		}),
-		_(dt, { model: t })
+		M(rn, { model: t })
 	] });
 }
-function oa({ head: e, all: t }) {
-	let n = (e) => e.map((e) => a(y(e))).join(", "), r = t.coaches.length ? V("sum.coached", {
+function aa({ head: e, all: t }) {
+	let n = (e) => e.map((e) => N(h(e))).join(", "), r = t.coaches.length ? L("sum.coached", {
 		agents: n(t.agents),
 		coaches: n(t.coaches)
-	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), s = [
-		["sum.waited", t.waited === null ? "" : o(t.waited)],
-		["sum.talked", t.talked === null ? "" : o(t.talked)],
-		["sum.result", b(e.disposition ?? t.result)],
+	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
+		["sum.waited", t.waited === null ? "" : oe(t.waited)],
+		["sum.talked", t.talked === null ? "" : oe(t.talked)],
+		["sum.result", l(e.disposition ?? t.result)],
 		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(se).join(", ")],
-		["sum.person", i.map(([, e]) => a(e)).join(", ")]
+		["sum.tags", (e.tags ?? []).map(f).join(", ")],
+		["sum.person", i.map(([, e]) => N(e)).join(", ")]
 	];
-	return s.every(([, e]) => !e) ? null : _("dl", {
+	return a.every(([, e]) => !e) ? null : M("dl", {
 		class: "figures",
-		children: s.filter(([, e]) => e).map(([e, t]) => _("div", { children: [_("dt", { children: V(e) }), _("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => M("div", { children: [M("dt", { children: L(e) }), M("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function sa({ who: e }) {
-	let t = I(() => new oe(e, {
-		store: new at("sessionStorage", "holdfast.history."),
+function oa({ who: e }) {
+	let t = O(() => new te(e, {
+		store: new o("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void tt()
-	}), []), n = I(() => new ea(), []);
-	j(() => (t.start(), () => t.stop()), []), v(() => {
-		on(k.value) || n.search(k.value);
+		onConnect: () => void ue()
+	}), []), n = O(() => new di(), []);
+	d(() => (t.start(), () => t.stop()), []), m(() => {
+		W(D.value) || n.search(D.value);
 	});
-	let r = k.value.session ?? "";
-	return _(nt, {
+	let r = D.value.session ?? "";
+	return M(ie, {
 		page: "history",
 		socket: t,
-		status: _("span", { children: V("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(l.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+		status: M("span", { children: L("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(p.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: _("main", {
+		children: M("main", {
 			class: `past ${r ? "reads" : ""}`,
 			children: [
-				_("h1", {
+				M("h1", {
 					class: "unseen",
-					children: V("title")
+					children: L("title")
 				}),
-				_(si, { finds: n }),
-				_(ia, { session: r })
+				M(oi, { finds: n }),
+				M(ra, { session: r })
 			]
 		})
 	});
 }
 // src/history/main.tsx
-var $ = document.getElementById("page");
-await de(navigator.languages, t), $ && re(_(
+var sa = document.getElementById("page");
+await i(navigator.languages, ne), sa && r(M(
 	// src/history/History.tsx
 	function() {
-		let e = T.value;
-		return e ? _(sa, { who: e }, e.agent) : _(ne, {});
+		let e = y.value;
+		return e ? M(oa, { who: e }, e.agent) : M(tt, {});
 	},
 	{}
-), $);
+), sa);

@@ -1,6 +1,6 @@
-import { An as e, Dn as t, Dt as n, Jn as r, Pt as i, Rn as a, Sn as o, U as s, Un as c, Wn as l, Xt as u, a as d, bn as f, cr as p, er as m, fn as h, gt as g, hn as _, i as v, kn as y, m as b, mt as x, nt as S, or as C, pn as w, qn as ee, rn as T, rt as E, s as D, sr as O, tn as k, tr as A, wn as j, yn as M } from "./shared.js";
+import { $t as e, A as t, An as n, Bn as r, Cn as i, Ht as a, Jt as o, Rn as s, S as c, U as l, V as u, Vt as d, Wt as f, Yt as p, Zt as m, a as h, an as g, bn as _, c as v, ct as y, d as b, in as x, jn as S, jt as C, k as w, kt as T, nn as E, o as D, pn as O, tt as k, wn as A, wt as j, yn as M, zn as ee } from "./shared.js";
 // src/responses/i18n.ts
-var N = l({
+var N = _({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = l({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => c(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => M(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -46,33 +46,33 @@ var N = l({
 	"tr",
 	"zh"
 ];
-function F({ wording: e, onChange: t }) {
-	let n = (n, r) => t({ text: {
+function F({ wording: e, onChange: n }) {
+	let r = (t, r) => n({ text: {
 		...e.text,
-		[n]: r
+		[t]: r
 	} });
-	return u(O, { children: [
-		Object.entries(e.text).map(([e, t]) => u(E, {
+	return j(ee, { children: [
+		Object.entries(e.text).map(([e, n]) => j(t, {
 			lines: 4,
-			label: e ? N("text.in", { language: a(e) }) : N("text"),
-			value: t,
-			onInput: ({ currentTarget: t }) => n(e, t.value)
+			label: e ? N("text.in", { language: O(e) }) : N("text"),
+			value: n,
+			onInput: ({ currentTarget: t }) => r(e, t.value)
 		}, e)),
-		u("div", {
+		j("div", {
 			class: "row wraps",
-			children: [u("select", {
+			children: [j("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [u("option", {
+				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
+				children: [j("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => u("option", {
+				}), P.filter((t) => !(t in e.text)).map((e) => j("option", {
 					value: e,
-					children: a(e)
+					children: O(e)
 				}, e))]
-			}), u("p", {
+			}), j("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,40 +80,40 @@ function F({ wording: e, onChange: t }) {
 				})
 			})]
 		}),
-		u("div", {
+		j("div", {
 			class: "pair",
-			children: [u(E, {
+			children: [j(t, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), u(E, {
+				onInput: ({ currentTarget: e }) => n({ shortcut: e.value })
+			}), j(t, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => t({ category: e.value })
+				onInput: ({ currentTarget: e }) => n({ category: e.value })
 			})]
 		}),
-		u(I, {
+		j(I, {
 			wording: e,
-			onChange: t
+			onChange: n
 		})
 	] });
 }
 function I({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(k.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return u("fieldset", { children: [u("legend", { children: [
-		u("b", { children: N("units") }),
+	let n = new Map(T.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return j("fieldset", { children: [j("legend", { children: [
+		j("b", { children: N("units") }),
 		" ",
-		w.value && u("span", {
+		a.value && j("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), u("div", {
+	] }), j("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => u("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => j("label", {
 			class: "row",
-			children: [u("input", {
+			children: [j("input", {
 				type: "checkbox",
 				checked: e.includes(t),
 				onChange: () => r(t)
@@ -154,7 +154,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
 	constructor(e) {
-		R(this, K), o(this, "entries", m(null)), o(this, "drafts", m(new Map())), z(this, G, void 0), V(G, this, new M("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+		R(this, K), m(this, "entries", n(null)), m(this, "drafts", n(new Map())), z(this, G, void 0), V(G, this, new o("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,17 +164,17 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await h("GET /v1/responses/entries", {});
+		let e = await d("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
-	async change(e, n, r) {
+	async change(t, n, r) {
 		for (let i = 0;; i += 1) try {
 			await this.load();
-			let t = W(this.entry(e)?.wording ?? null);
-			return t === W(r) || t === W(n) && (await B(K, this, J).call(this, e, r), !0);
-		} catch (e) {
-			if (!(e instanceof f && (e.retryable || e.code === "version_conflict")) || i + 1 >= U) throw e;
-			await t(j(i));
+			let e = W(this.entry(t)?.wording ?? null);
+			return e === W(r) || e === W(n) && (await B(K, this, J).call(this, t, r), !0);
+		} catch (t) {
+			if (!(t instanceof p && (t.retryable || t.code === "version_conflict")) || i + 1 >= U) throw t;
+			await E(e(i));
 		}
 	}
 };
@@ -185,10 +185,10 @@ async function J(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? h("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? d("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : h("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : d("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -203,8 +203,8 @@ async function J(e, t) {
 }
 // src/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof f)) throw e;
-	return e.code === "malformed_field" ? y(e.message) : s(e.details);
+	if (!(e instanceof p)) throw e;
+	return e.code === "malformed_field" ? x(e.message) : c(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,119 +214,119 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: k.value?.units.map(({ unit: e }) => e) ?? [],
+	units: T.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !w.value) return N("units.needed");
-	let o = t === "" ? i.name.trim() : t;
-	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return N("name.taken", { name: o });
-	let s = e.entry(t)?.wording ?? null;
+async function Q({ library: e, name: t, open: n, saved: r }, i, o) {
+	if (o && Object.keys(o.text).length === 0) return N("text.needed");
+	if (o && !o.units?.length && !a.value) return N("units.needed");
+	let s = t === "" ? i.name.trim() : t;
+	if (await e.change(s, i.from, o)) return e.keep(t, null), r.value = s, n.value === t && (n.value = o && s), "";
+	if (t === "") return N("name.taken", { name: s });
+	let c = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
-		from: s
-	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
+		from: c
+	}), c ? N("changed", { text: Object.values(c.text).join(" · ") }) : N("deleted");
 }
 function te(e) {
-	let { library: t, name: i, open: a, saved: o } = e, [s, c] = [t.entry(i), t.drafts.value.get(i)], l = c ?? {
-		name: i,
-		wording: s?.wording ?? Z(),
-		from: s?.wording ?? null
+	let { library: n, name: r, open: i, saved: a } = e, [o, s] = [n.entry(r), n.drafts.value.get(r)], c = s ?? {
+		name: r,
+		wording: o?.wording ?? Z(),
+		from: o?.wording ?? null
 	}, [d, f, p] = [
-		r(""),
-		r(!1),
-		r(!1)
+		A(""),
+		A(!1),
+		A(!1)
 	], m = (e) => {
-		d.value = "", o.value = null, t.keep(i, e);
+		d.value = "", a.value = null, n.keep(r, e);
 	}, h = async (t) => {
-		f.value ||= (f.value = !0, d.value = await Q(e, l, t).catch(Y), !1);
-	}, _ = () => {
+		f.value ||= (f.value = !0, d.value = await Q(e, c, t).catch(Y), !1);
+	}, g = () => {
 		p.value && h(null), p.value = !p.value;
-	}, v = s?.editable === !1;
-	return u("form", {
+	}, _ = o?.editable === !1;
+	return j("form", {
 		"aria-busy": f,
 		onSubmit: (e) => {
-			e.preventDefault(), h(X(l.wording));
+			e.preventDefault(), h(X(c.wording));
 		},
 		children: [
-			u("div", {
+			j("div", {
 				class: "row",
 				children: [
-					u("h2", {
+					j("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: i || N("new")
+						children: r || N("new")
 					}),
-					s?.has_content && u("span", {
+					o?.has_content && j("span", {
 						class: "chip",
-						children: [u(n, {}), N("content")]
+						children: [j(k, {}), N("content")]
 					}),
-					s?.file && u("span", {
+					o?.file && j("span", {
 						class: "chip",
-						children: [u(x, {}), s.file]
+						children: [j(u, {}), o.file]
 					}),
-					u(S, {
+					j(w, {
 						bare: !0,
-						icon: g,
+						icon: l,
 						iconLabel: N("back"),
 						onClick: () => {
-							a.value = null;
+							i.value = null;
 						}
 					})
 				]
 			}),
-			u("fieldset", {
-				disabled: v || f.value,
-				children: [i === "" && u(E, {
+			j("fieldset", {
+				disabled: _ || f.value,
+				children: [r === "" && j(t, {
 					label: N("name"),
 					required: !0,
-					value: l.name,
+					value: c.name,
 					onInput: ({ currentTarget: e }) => m({
-						...l,
+						...c,
 						name: e.value
 					})
-				}), u(F, {
-					wording: l.wording,
+				}), j(F, {
+					wording: c.wording,
 					onChange: (e) => m({
-						...l,
+						...c,
 						wording: {
-							...l.wording,
+							...c.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			d.value && u("p", {
+			d.value && j("p", {
 				class: "refusal",
 				role: "alert",
 				children: d
 			}),
-			v ? u("p", {
+			_ ? j("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : u("div", {
+			}) : j("div", {
 				class: "row wraps",
 				children: [
-					u(S, {
+					j(w, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					c && u(S, {
+					s && j(w, {
 						bare: !0,
 						onClick: () => m(null),
 						children: N("discard")
 					}),
-					u("span", {
+					j("span", {
 						class: "grow soft",
 						role: "status",
-						children: o.value === i && N("saved")
+						children: a.value === r && N("saved")
 					}),
-					s && u(S, {
+					o && j(w, {
 						bare: !p.value,
-						onClick: _,
+						onClick: g,
 						children: N(p.value ? "delete.sure" : "delete")
 					})
 				]
@@ -335,44 +335,44 @@ function te(e) {
 	});
 }
 function ne({ who: e }) {
-	let t = A(() => new q(e.agent), []), n = r([...t.drafts.peek().keys()].at(-1) ?? null), i = r(null), a = r(""), o = async () => {
-		await T(), a.value = await t.load().then(() => "", Y);
-	}, s = A(() => new v(e, {
-		store: new M("sessionStorage", "holdfast.responses."),
+	let t = S(() => new q(e.agent), []), n = A([...t.drafts.peek().keys()].at(-1) ?? null), r = A(null), i = A(""), a = async () => {
+		await C(), i.value = await t.load().then(() => "", Y);
+	}, c = S(() => new h(e, {
+		store: new o("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void o()
+		onConnect: () => void a()
 	}), []);
-	C(() => (s.start(), () => s.stop()), []);
-	let c = t.entries.value;
-	return u(D, {
+	s(() => (c.start(), () => c.stop()), []);
+	let l = t.entries.value;
+	return j(v, {
 		page: "responses",
-		socket: s,
-		status: c && u("span", { children: N("version", { version: c.version }) }),
-		children: u("main", {
+		socket: c,
+		status: l && j("span", { children: N("version", { version: l.version }) }),
+		children: j("main", {
 			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				u("h1", {
+				j("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				c ? u(ae, {
+				l ? j(ae, {
 					library: t,
 					open: n
-				}) : u("p", {
+				}) : j("p", {
 					class: "empty",
 					role: "alert",
-					children: a
+					children: i
 				}),
-				u("div", {
+				j("div", {
 					class: "leaf",
-					children: c && (n.value === null ? u("p", {
+					children: l && (n.value === null ? j("p", {
 						class: "empty",
 						children: N("choose")
-					}) : u(te, {
+					}) : j(te, {
 						library: t,
 						name: n.value,
 						open: n,
-						saved: i
+						saved: r
 					}, n.value))
 				})
 			]
@@ -386,13 +386,13 @@ var re = ({ name: e, wording: t }) => b([
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
 function ae({ library: e, open: t }) {
-	let n = r(""), a = b(n.value), o = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(a)).sort(ie);
-	return u("div", {
+	let n = A(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
+	return j("div", {
 		class: "entries",
 		children: [
-			u("div", {
+			j("div", {
 				class: "row",
-				children: [u("input", {
+				children: [j("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
@@ -400,40 +400,40 @@ function ae({ library: e, open: t }) {
 					onInput: ({ currentTarget: e }) => {
 						n.value = e.value;
 					}
-				}), u(S, {
-					icon: i,
+				}), j(w, {
+					icon: y,
 					onClick: () => {
 						t.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			o.length === 0 && u("p", {
+			i.length === 0 && j("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			u("ul", { children: o.map(({ name: n, wording: r }) => u("li", { children: u("button", {
+			j("ul", { children: i.map(({ name: n, wording: r }) => j("li", { children: j("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [u("span", {
+				children: [j("span", {
 					class: "row",
 					children: [
-						u("b", {
+						j("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && u("kbd", { children: ["/", r.shortcut] }),
-						u("span", { class: "grow" }),
-						u("span", {
+						r.shortcut && j("kbd", { children: ["/", r.shortcut] }),
+						j("span", { class: "grow" }),
+						j("span", {
 							class: "soft small-text cut",
 							children: e.drafts.value.has(n) ? N("unsaved") : r.category
 						})
 					]
-				}), u("span", {
+				}), j("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
@@ -444,11 +444,11 @@ function ae({ library: e, open: t }) {
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await ee(navigator.languages, e), $ && p(u(
+await i(navigator.languages, g), $ && r(j(
 	// src/responses/Responses.tsx
 	function() {
-		let e = _.value;
-		return e ? u(ne, { who: e }, e.agent) : u(d, {});
+		let e = f.value;
+		return e ? j(ne, { who: e }, e.agent) : j(D, {});
 	},
 	{}
 ), $);

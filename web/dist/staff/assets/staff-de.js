@@ -56,6 +56,7 @@ var e = {
 	"page.watch": "Lage",
 	"page.responses": "Texte",
 	"page.history": "Verlauf",
+	"page.reports": "Berichte",
 	"self.menu": "{name}: abmelden",
 	"self.signOut": "Abmelden",
 	"status.keys": "Tasten:",

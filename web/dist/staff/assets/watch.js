@@ -1,70 +1,71 @@
-import { $n as e, An as t, B as n, Ct as r, D as i, En as a, G as o, Gn as s, H as c, Hn as l, I as u, In as d, Jn as f, L as p, Lt as m, Mn as h, Q as ee, Qn as g, Rt as te, Sn as _, St as ne, T as re, Tt as ie, U as v, Xt as y, Yn as b, Z as x, Zt as S, a as ae, bn as oe, c as se, cn as C, cr as ce, d as le, er as w, fn as ue, gn as T, gt as E, h as de, hn as et, i as tt, in as D, ir as O, kt as k, l as A, mn as nt, n as j, nn as M, nt as N, or as rt, p as it, q as P, qn as at, qt as ot, rn as F, rt as st, s as ct, sn as I, sr as L, t as R, tn as z, tr as lt, yn as ut } from "./shared.js";
-import { a as dt, c as B, d as en, f as V, i as tn, l as nn, m as H, n as rn, o as U, p as an, r as on, s as sn, t as cn, u as ln } from "./board.js";
-import { n as un, t as dn, v as W } from "./channels.js";
+import { A as e, An as t, At as n, Bn as r, Cn as i, D as a, E as o, Ft as s, Gt as c, It as l, Jt as u, Mt as d, On as f, Pn as p, Q as m, Rn as h, S as g, Tn as _, Tt as v, U as y, Ut as ee, Vt as te, Wt as ne, X as re, Y as ie, Yt as ae, Zt as b, a as oe, an as se, c as ce, dn as x, dt as le, f as S, ft as ue, i as C, jn as de, jt as w, k as T, kn as E, kt as D, l as et, o as tt, r as O, rt as k, sn as nt, tn as A, u as j, vn as M, wn as N, wt as P, x as rt, xn as F, xt as it, y as at, zn as I } from "./shared.js";
+import { C as ot, D as st, a as ct, g as lt, k as L, m as ut, r as dt, w as en } from "./talk.js";
+import { a as tn, c as R, d as nn, f as z, i as rn, l as an, m as B, n as on, o as V, p as sn, r as cn, s as ln, t as un, u as dn } from "./board.js";
+import { n as er, t as tr, v as H } from "./channels.js";
 // src/watch/board/Routing.tsx
-var er = 3e3;
-function tr({ session: e, name: t, onClose: r }) {
-	let { data: i, problem: a } = c(() => ue("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(x.value / er)), { value: l } = i, u = a.value ? n(a.value) : "";
-	return y(o, {
-		title: H("routing.title", { name: s(t) }),
-		error: u,
-		onClose: r,
+var nr = 3e3;
+function rr({ session: e, name: t, onClose: n }) {
+	let { data: r, problem: i } = rt(() => te("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(o.value / nr)), { value: a } = r, s = i.value ? at(i.value) : "";
+	return P(st, {
+		title: B("routing.title", { name: F(t) }),
+		error: s,
+		onClose: n,
 		children: [
-			!l && !u && y("p", {
+			!a && !s && P("p", {
 				class: "soft",
-				children: H("board.waits")
+				children: B("board.waits")
 			}),
-			l?.waiting && y(nr, { wait: l.waiting }),
-			l && l.decisions.length > 0 && y("section", {
+			a?.waiting && P(ir, { wait: a.waiting }),
+			a && a.decisions.length > 0 && P("section", {
 				class: "routing",
-				children: [y("h3", { children: H("routing.whyAgent") }), l.decisions.toReversed().map((e) => y(rr, { decision: e }, e.seq))]
+				children: [P("h3", { children: B("routing.whyAgent") }), a.decisions.toReversed().map((e) => P(ar, { decision: e }, e.seq))]
 			}),
-			l && !l.waiting && l.decisions.length === 0 && y("p", { children: H("routing.none") })
+			a && !a.waiting && a.decisions.length === 0 && P("p", { children: B("routing.none") })
 		]
 	});
 }
-var G = ({ queue: e, skills: t }) => {
-	let n = C(t);
-	return s(n ? `${D(e)} (${n})` : D(e));
+var U = ({ queue: e, skills: t }) => {
+	let n = l(t);
+	return F(n ? `${d(e)} (${n})` : d(e));
 };
-function nr({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return y("section", {
+function ir({ wait: e }) {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return P("section", {
 		class: "routing",
 		children: [
-			y("h3", { children: H("routing.whyWaiting") }),
-			y("p", { children: [
-				H("routing.position", {
+			P("h3", { children: B("routing.whyWaiting") }),
+			P("p", { children: [
+				B("routing.position", {
 					position: t,
-					queue: s(D(n))
+					queue: F(d(n))
 				}),
 				" ",
-				r !== null && H("routing.estimate", { time: d(r) })
+				r !== null && B("routing.estimate", { time: x(r) })
 			] }),
-			i?.agent && y("p", { children: H("routing.prefers", {
-				name: s(S(i.agent)),
-				time: d(i.remaining_s)
+			i?.agent && P("p", { children: B("routing.prefers", {
+				name: F(v(i.agent)),
+				time: x(i.remaining_s)
 			}) }),
-			y("p", { children: [
-				H("routing.targets", { targets: c.map(G).join(", ") }),
+			P("p", { children: [
+				B("routing.targets", { targets: s.map(U).join(", ") }),
 				" ",
-				a && H("routing.next", {
-					target: G(a.tier),
-					time: d(a.in_s)
+				a && B("routing.next", {
+					target: U(a.tier),
+					time: x(a.in_s)
 				})
 			] }),
-			y("p", { children: y("b", { children: o ? H("routing.eligible", {
+			P("p", { children: P("b", { children: o ? B("routing.eligible", {
 				eligible: e.eligible,
 				signedIn: o
-			}) : H("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => y("p", {
+			}) : B("routing.nobody") }) }),
+			e.excluded.map(({ cause: e, agents: t }) => P("p", {
 				class: "row",
 				children: [
-					y("span", {
+					P("span", {
 						class: "grow",
-						children: H(`cause.${e}`)
+						children: B(`cause.${e}`)
 					}),
-					y("span", {
+					P("span", {
 						class: "full",
 						style: { "--t": t / o }
 					}),
@@ -74,148 +75,148 @@ function nr({ wait: e }) {
 		]
 	});
 }
-function rr({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: c } = e, l = C(a?.levels), u = a?.tier ? [
-		H("routing.chosen", {
+function ar({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = l(a?.levels), u = a?.tier ? [
+		B("routing.chosen", {
 			count: a.eligible,
-			idle: d(a.idle_s)
+			idle: x(a.idle_s)
 		}),
-		l && H("routing.skills", { skills: l }),
-		H("routing.tier", {
+		c && B("routing.skills", { skills: c }),
+		B("routing.tier", {
 			tier: a.tier,
-			queue: s(D(r)),
+			queue: F(d(r)),
 			ahead: a.ahead
 		}),
-		o && H("routing.runnerUp", { name: s(S(o)) })
-	] : [H(a ? "routing.preferred" : "routing.unknown")];
-	return y("div", {
+		o && B("routing.runnerUp", { name: F(v(o)) })
+	] : [B(a ? "routing.preferred" : "routing.unknown")];
+	return P("div", {
 		class: "decision",
 		children: [
-			y("p", {
+			P("p", {
 				class: "row",
-				children: [y("b", {
+				children: [P("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: S(n ?? "")
-				}), y("span", {
+					children: v(n ?? "")
+				}), P("span", {
 					class: "soft",
 					children: [
-						H(`outcome.${i}`),
+						B(`outcome.${i}`),
 						", ",
-						h(Date.parse(t))
+						nt(Date.parse(t))
 					]
 				})]
 			}),
-			y("p", { children: u.filter(Boolean).join(" ") }),
-			c.map((e) => y("p", {
+			P("p", { children: u.filter(Boolean).join(" ") }),
+			s.map((e) => P("p", {
 				class: "soft",
-				children: H("routing.skipped", {
-					name: s(S(e.agent ?? "")),
-					cause: H(`cause.${e.cause}`)
+				children: B("routing.skipped", {
+					name: F(v(e.agent ?? "")),
+					cause: B(`cause.${e.cause}`)
 				})
 			}, e.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
-function ir({ supervisor: e }) {
+function or({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? y(tr, {
+	return t ? t.what === "routing" ? P(rr, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? y(or, {
+	}) : t.what === "hand" ? P(cr, {
 		asks: t,
 		supervisor: e
-	}, t.session) : y(sr, {
+	}, t.session) : P(lr, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function ar() {
-	let e = z.value?.queues ?? [], t = z.value?.agents ?? [];
+function sr() {
+	let e = D.value?.queues ?? [], t = D.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: D(e),
-		group: H("hand.queue")
+		label: d(e),
+		group: B("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(D).join(", "),
-		group: H("hand.colleague")
+		hint: n.map(d).join(", "),
+		group: B("hand.colleague")
 	}))];
 }
-function or({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = f(""), i = f(""), a = ar(), o = () => n.dialog.value = null, c = (t) => {
-		let r = new FormData(t), c = String(r.get("target") ?? "").trim(), l = it(a, c);
-		if (!l) {
-			i.value = H("hand.unknown", { name: s(c) });
+function cr({ asks: { session: t, name: n }, supervisor: r }) {
+	let i = N(""), a = N(""), o = sr(), s = () => r.dialog.value = null, c = (e) => {
+		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), c = ct(o, i);
+		if (!c) {
+			a.value = B("hand.unknown", { name: F(i) });
 			return;
 		}
-		let [u = "", d = ""] = l.value.split(/ (.*)/s);
-		o(), n.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(r.get("word") ?? "").trim());
-	}, l = H("hand.title", { name: s(t) });
-	return y(P, {
+		let [l = "", u = ""] = c.value.split(/ (.*)/s);
+		s(), r.transfer(t, l === "agent" ? { agent: u } : { queue: u }, c.label, String(n.get("word") ?? "").trim());
+	}, l = B("hand.title", { name: F(n) });
+	return P(L, {
 		label: l,
 		class: "ask",
-		onClose: o,
-		children: y("form", {
+		onClose: s,
+		children: P("form", {
 			onSubmit: (e) => {
 				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				y("h2", { children: l }),
-				y(le, {
+				P("h2", { children: l }),
+				P(dt, {
 					name: "target",
-					label: H("hand.to"),
-					choices: a,
-					text: r.value,
+					label: B("hand.to"),
+					choices: o,
+					text: i.value,
 					onText: (e) => {
-						r.value = e, i.value = "";
+						i.value = e, a.value = "";
 					},
-					trouble: i.value
+					trouble: a.value
 				}),
-				y(st, {
-					label: H("hand.note"),
+				P(e, {
+					label: B("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				y("div", {
+				P("div", {
 					class: "row",
-					children: [y(N, {
+					children: [P(T, {
 						type: "submit",
 						primary: !0,
-						children: H("hand.go")
-					}), y(N, {
-						onClick: o,
-						children: H("dialog.cancel")
+						children: B("hand.go")
+					}), P(T, {
+						onClick: s,
+						children: B("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function sr({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = () => n.dialog.value = null, i = H("close.title", { name: s(t) });
-	return y(P, {
+function lr({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = () => n.dialog.value = null, i = B("close.title", { name: F(t) });
+	return P(L, {
 		label: i,
 		class: "ask",
 		onClose: r,
-		children: y("form", {
+		children: P("form", {
 			onSubmit: (t) => {
 				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				y("h2", { children: i }),
-				y("p", { children: H("close.what") }),
-				y("div", {
+				P("h2", { children: i }),
+				P("p", { children: B("close.what") }),
+				P("div", {
 					class: "row",
-					children: [y(N, {
+					children: [P(T, {
 						type: "submit",
 						primary: !0,
-						children: H("act.close")
-					}), y(N, {
+						children: B("act.close")
+					}), P(T, {
 						onClick: r,
-						children: H("dialog.cancel")
+						children: B("dialog.cancel")
 					})]
 				})
 			]
@@ -223,33 +224,33 @@ function sr({ asks: { session: e, name: t }, supervisor: n }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function K({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...ln(e)].filter(([, e]) => e.length > 0);
-	return y("section", {
+function W({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...dn(e)].filter(([, e]) => e.length > 0);
+	return P("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			y("h2", {
+			P("h2", {
 				id: "agents",
 				children: [
-					H("agents.title"),
+					B("agents.title"),
 					" ",
-					y("span", { children: H("agents.signedIn", { count: n }) })
+					P("span", { children: B("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && y("p", {
+			r.length === 0 && P("p", {
 				class: "none",
-				children: H("agents.none")
+				children: B("agents.none")
 			}),
-			r.map(([e, n]) => y("div", {
+			r.map(([e, n]) => P("div", {
 				class: "group",
-				children: [y("h3", { children: [
-					H(`agents.${e}`),
+				children: [P("h3", { children: [
+					B(`agents.${e}`),
 					" ",
-					y("span", { children: n.length })
-				] }), y("ul", {
+					P("span", { children: n.length })
+				] }), P("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => y(cr, {
+					children: n.map((n) => P(ur, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -259,83 +260,83 @@ function K({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function cr({ row: e, group: t, supervisor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: o, reason: c, since: l } = e, u = n.followed.value.includes(r), f = s(i), p = en(e), m = e.state === "ready" ? "not_ready" : "ready", h = C(e.skills);
-	return y("li", { children: [
-		y("button", {
+function ur({ row: e, group: t, supervisor: r }) {
+	let { agent: i, nick: o, busy: s, capacity: c, reason: u, since: d } = e, f = r.followed.value.includes(i), p = F(o), m = nn(e), h = e.state === "ready" ? "not_ready" : "ready", g = l(e.skills);
+	return P("li", { children: [
+		P("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": u,
-			title: H(u ? "agents.unfollow" : "agents.follow", { name: f }),
-			onClick: () => u ? n.unfollow(r) : n.follow(r),
-			children: [y("span", {
+			"aria-pressed": f,
+			title: B(f ? "agents.unfollow" : "agents.follow", { name: p }),
+			onClick: () => f ? r.unfollow(i) : r.follow(i),
+			children: [P("span", {
 				class: "cut",
 				dir: "auto",
-				children: i
-			}), y(ne, { size: "small" })]
+				children: o
+			}), P(ie, { size: "small" })]
 		}),
-		t === "look" && y("span", {
+		t === "look" && P("span", {
 			class: "soft cut grow",
-			children: H("agents.lost", { count: a })
+			children: B("agents.lost", { count: s })
 		}),
-		t === "away" && y("span", {
+		t === "away" && P("span", {
 			class: "soft cut grow",
-			children: c === "no_answer" ? H("agents.noAnswer") : c
+			children: u === "no_answer" ? B("agents.noAnswer") : u
 		}),
-		t === "away" && p === 0 ? y("span", {
+		t === "away" && m === 0 ? P("span", {
 			class: "end soft",
-			children: l ? d(ee(l)) : ""
-		}) : y("button", {
+			children: d ? x(a(d)) : ""
+		}) : P("button", {
 			type: "button",
 			class: "load end",
-			title: H("agents.listOf", { name: f }),
-			onClick: () => R({ agent: r }),
-			children: [y("span", {
+			title: B("agents.listOf", { name: p }),
+			onClick: () => O({ agent: i }),
+			children: [P("span", {
 				class: "full",
-				style: { "--t": o ? Math.min(1, p / o) : 1 }
-			}), H("agents.load", {
-				busy: p,
-				capacity: o
+				style: { "--t": c ? Math.min(1, m / c) : 1 }
+			}), B("agents.load", {
+				busy: m,
+				capacity: c
 			})]
 		}),
-		t !== "look" && M() && y(de, {
-			label: H("agents.actions", { name: f }),
+		t !== "look" && n() && P(S, {
+			label: B("agents.actions", { name: p }),
 			icon: k,
-			children: [h && y("p", {
+			children: [g && P("p", {
 				class: "soft",
-				children: H("routing.skills", { skills: h })
-			}), y(N, {
+				children: B("routing.skills", { skills: g })
+			}), P(T, {
 				bare: !0,
-				onClick: () => void n.setAgentState(r, f, m),
-				children: H(`agents.${m}`)
+				onClick: () => void r.setAgentState(i, p, h),
+				children: B(`agents.${h}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function lr({ board: e }) {
-	let t = V(e).filter(({ overdue: e }) => e).length;
-	return y("div", {
+function dr({ board: e }) {
+	let t = z(e).filter(({ overdue: e }) => e).length;
+	return P("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
-		children: [t > 0 && y("span", {
+		children: [t > 0 && P("span", {
 			class: "grow",
-			children: H("overdue.count", { count: t })
-		}), t > 0 && j.value.state !== "overdue" && y(N, {
+			children: B("overdue.count", { count: t })
+		}), t > 0 && C.value.state !== "overdue" && P(T, {
 			small: !0,
-			onClick: () => R({
+			onClick: () => O({
 				state: "overdue",
 				queue: "",
 				service: "",
 				agent: "",
 				text: ""
 			}),
-			children: H("overdue.show")
+			children: B("overdue.show")
 		})]
 	});
 }
 // src/watch/board/still.ts
-function ur(e, t, n) {
+function ei(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -348,10 +349,10 @@ function ur(e, t, n) {
 		gone: !1
 	}))];
 }
-function q(e, t, n = "") {
-	let r = f(!1), i = O(e), a = O(n), o = a.current === n;
+function G(e, t, n = "") {
+	let r = N(!1), i = p(e), a = p(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? ur(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? ei(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -373,7 +374,7 @@ function q(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var J = 50, dr = [
+var K = 50, ti = [
 	"",
 	"late",
 	"overdue",
@@ -381,455 +382,455 @@ var J = 50, dr = [
 	"open",
 	"after"
 ];
-function ei({ supervisor: e, board: t }) {
-	let n = f(J), r = j.value, i = nn(V(t), r, {
-		late: x.value - U.value * 1e3,
-		unitOf: (e) => z.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: S
-	}), { list: a, hands: o } = q(i, ({ session: e }) => e, JSON.stringify(r)), s = [
+function ni({ supervisor: e, board: t }) {
+	let n = N(K), r = C.value, i = an(z(t), r, {
+		late: o.value - V.value * 1e3,
+		unitOf: (e) => D.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: v
+	}), { list: a, hands: s } = G(i, ({ session: e }) => e, JSON.stringify(r)), c = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), c = t.more.waiting + t.more.open;
-	return y("section", {
+	].some((e) => r[e]), l = t.more.waiting + t.more.open;
+	return P("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			y("h2", {
+			P("h2", {
 				id: "people",
 				children: [
-					H("people.title"),
+					B("people.title"),
 					" ",
-					y("span", { children: [
-						H("people.count", { count: i.length }),
+					P("span", { children: [
+						B("people.count", { count: i.length }),
 						" ",
-						c > 0 && H("people.more", { count: c })
+						l > 0 && B("people.more", { count: l })
 					] })
 				]
 			}),
-			y(ti, { board: t }),
-			a.length === 0 ? y("p", {
+			P(ri, { board: t }),
+			a.length === 0 ? P("p", {
 				class: "none",
 				children: [
-					H(s ? "people.noneFound" : "people.none"),
+					B(c ? "people.noneFound" : "people.none"),
 					" ",
-					s && y(N, {
+					c && P(T, {
 						small: !0,
-						onClick: () => R({
+						onClick: () => O({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: H("people.clear")
+						children: B("people.clear")
 					})
 				]
-			}) : y("table", {
+			}) : P("table", {
 				class: "waits",
-				...o,
-				children: [y("thead", { children: y("tr", { children: [
+				...s,
+				children: [P("thead", { children: P("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => y("th", {
+				].map((e) => P("th", {
 					scope: "col",
 					class: e,
-					children: y("span", {
+					children: P("span", {
 						class: "unseen",
-						children: H(`people.${e}`)
+						children: B(`people.${e}`)
 					})
-				}, e)) }) }), y("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => y(ri, {
+				}, e)) }) }), P("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => P(ai, {
 					row: t,
 					gone: n,
 					supervisor: e
 				}, t.session)) })]
 			}),
-			a.length > n.value && y(N, {
+			a.length > n.value && P(T, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => n.value += J,
-				children: H("people.rest", { count: Math.min(J, a.length - n.value) })
+				onClick: () => n.value += K,
+				children: B("people.rest", { count: Math.min(K, a.length - n.value) })
 			})
 		]
 	});
 }
-function ti({ board: e }) {
-	let t = (e) => e === "late" ? H("people.late", { time: d(U.value) }) : H(e ? `people.${e}` : "people.all"), n = z.value?.services ?? [];
-	return y("div", {
+function ri({ board: e }) {
+	let t = (e) => e === "late" ? B("people.late", { time: x(V.value) }) : B(e ? `people.${e}` : "people.all"), n = D.value?.services ?? [];
+	return P("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": H("people.title"),
+		"aria-label": B("people.title"),
 		children: [
-			y("label", {
+			P("label", {
 				class: "find",
-				children: [y(m, {}), y("input", {
+				children: [P(le, {}), P("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: H("people.find"),
-					"aria-label": H("people.find"),
-					value: j.value.text ?? "",
-					onInput: ({ currentTarget: e }) => R({ text: e.value })
+					placeholder: B("people.find"),
+					"aria-label": B("people.find"),
+					value: C.value.text ?? "",
+					onInput: ({ currentTarget: e }) => O({ text: e.value })
 				})]
 			}),
-			y(Y, {
+			P(q, {
 				name: "state",
-				label: H("people.state"),
-				all: dr.map((e) => [e, t(e)])
+				label: B("people.state"),
+				all: ti.map((e) => [e, t(e)])
 			}),
-			y(Y, {
+			P(q, {
 				name: "queue",
-				label: H("people.queue"),
-				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, D(e)])]
+				label: B("people.queue"),
+				all: [["", B("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, d(e)])]
 			}),
-			n.length > 1 && y(Y, {
+			n.length > 1 && P(q, {
 				name: "service",
-				label: H("people.service"),
-				all: [["", H("people.anyService")], ...n.map(({ service: e }) => [e, I(e)])]
+				label: B("people.service"),
+				all: [["", B("people.anyService")], ...n.map(({ service: e }) => [e, s(e)])]
 			}),
-			y(Y, {
+			P(q, {
 				name: "agent",
-				label: H("people.agent"),
-				all: [["", H("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: B("people.agent"),
+				all: [["", B("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function Y({ name: e, label: t, all: n }) {
-	let r = j.value[e] ?? "";
-	return y("select", {
+function q({ name: e, label: t, all: n }) {
+	let r = C.value[e] ?? "";
+	return P("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => R({ [e]: t.value }),
-		children: n.map(([e, t]) => y("option", {
+		onChange: ({ currentTarget: t }) => O({ [e]: t.value }),
+		children: n.map(([e, t]) => P("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ni({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? H("people.inLine", { queue: s(D(t ?? "")) }) : n ? H(e === "after" ? "people.finishing" : "people.with", { agent: s(S(n)) }) : H("people.alone");
+function ii({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? B("people.inLine", { queue: F(d(t ?? "")) }) : n ? B(e === "after" ? "people.finishing" : "people.with", { agent: F(v(n)) }) : B("people.alone");
 }
-function ri({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: a, state: o, since: c } = e, l = i || H("people.customer"), u = o === "waiting" ? B(c) : null, f = u?.seconds ?? (x.value - Date.parse(c)) / 1e3;
-	return y("tr", {
+function ai({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: a, state: c, since: l } = e, u = i || B("people.customer"), d = c === "waiting" ? R(l) : null, f = d?.seconds ?? (o.value - Date.parse(l)) / 1e3;
+	return P("tr", {
 		class: t ? "gone" : "",
 		children: [
-			y("th", {
+			P("th", {
 				scope: "row",
-				children: y("button", {
+				children: P("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("act.lookAt", { name: s(l) }),
+					title: B("act.lookAt", { name: F(u) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
-					children: l
+					children: u
 				})
 			}),
-			y("td", {
+			P("td", {
 				class: "middle",
-				children: [y("span", {
+				children: [P("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						y(W, { channel: e.channel }),
+						P(H, { channel: e.channel }),
 						" ",
-						I(a)
+						s(a)
 					]
-				}), !t && y(ii, {
+				}), !t && P(oi, {
 					row: e,
-					name: l,
+					name: u,
 					supervisor: n
 				})]
 			}),
-			y("td", {
+			P("td", {
 				class: "cut",
-				title: e.overdue ? H("people.overdue") : void 0,
+				title: e.overdue ? B("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && y(ot, {
+					e.overdue && !t && P(it, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && y("span", {
+					e.overdue && !t && P("span", {
 						class: "unseen",
-						children: H("people.overdue")
+						children: B("people.overdue")
 					}),
-					t ? H("people.gone") : ni(e)
+					t ? B("people.gone") : ii(e)
 				]
 			}),
-			y("td", {
-				class: `n time ${u?.heat ?? ""}`,
-				children: t ? "–" : d(f)
+			P("td", {
+				class: `n time ${d?.heat ?? ""}`,
+				children: t ? "–" : x(f)
 			})
 		]
 	});
 }
-function ii({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+function oi({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return y("span", {
+	return P("span", {
 		class: "acts",
 		children: [
-			y(N, {
+			P(T, {
 				small: !0,
 				onClick: () => i.monitor(e),
-				children: H("act.look")
+				children: B("act.look")
 			}),
-			y(N, {
+			P(T, {
 				small: !0,
-				title: H("act.routingLong"),
+				title: B("act.routingLong"),
 				onClick: () => i.dialog.value = {
 					what: "routing",
 					session: e,
 					name: r
 				},
-				children: H("act.routing")
+				children: B("act.routing")
 			}),
-			t !== "after" && y(N, {
+			t !== "after" && P(T, {
 				small: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
 					session: e,
 					name: r
 				},
-				children: H("act.hand")
+				children: B("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && y(N, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && P(T, {
 				small: !0,
 				disabled: o,
 				onClick: () => void a.go(e, n),
-				children: H(o ? "act.taking" : "act.take")
+				children: B(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function ai({ queues: e, trend: t }) {
-	let { list: n, hands: r } = q(an(e), ({ queue: e }) => e);
-	return y("section", {
+function si({ queues: e, trend: t }) {
+	let { list: n, hands: r } = G(sn(e), ({ queue: e }) => e);
+	return P("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [y("h2", {
+		children: [P("h2", {
 			id: "queues",
 			children: [
-				H("queues.title"),
+				B("queues.title"),
 				" ",
-				y("span", { children: H("queues.order") })
+				P("span", { children: B("queues.order") })
 			]
-		}), e.length === 0 ? y("p", {
+		}), e.length === 0 ? P("p", {
 			class: "none",
-			children: H("queues.none")
-		}) : y("table", {
+			children: B("queues.none")
+		}) : P("table", {
 			class: "queues",
 			...r,
-			children: [y("thead", { children: y("tr", { children: [
-				y("th", {
+			children: [P("thead", { children: P("tr", { children: [
+				P("th", {
 					scope: "col",
-					children: y("span", {
+					children: P("span", {
 						class: "unseen",
-						children: H("queues.name")
+						children: B("queues.name")
 					})
 				}),
-				y("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.line")
+					children: B("queues.line")
 				}),
-				y("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.longest")
+					children: B("queues.longest")
 				}),
-				y("th", {
+				P("th", {
 					scope: "col",
 					class: "n estimate",
-					children: H("queues.estimate")
+					children: B("queues.estimate")
 				}),
-				y("th", {
+				P("th", {
 					scope: "col",
 					class: "hour",
-					children: H("queues.hour")
+					children: B("queues.hour")
 				}),
-				y("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.room")
+					children: B("queues.room")
 				}),
-				y("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.staffed")
+					children: B("queues.staffed")
 				})
-			] }) }), y("tbody", { children: n.map(({ row: e }) => y(oi, {
+			] }) }), P("tbody", { children: n.map(({ row: e }) => P(ci, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function oi({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = B(i), c = D(n), l = j.value.queue === n;
-	return y("tr", {
-		class: s.heat,
+function ci({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: s } = e, c = R(i), l = d(n), u = C.value.queue === n;
+	return P("tr", {
+		class: c.heat,
 		children: [
-			y("th", {
+			P("th", {
 				scope: "row",
-				children: [y("span", {
-					class: `tide ${s.heat}`,
-					style: { "--t": s.part }
-				}), y("button", {
+				children: [P("span", {
+					class: `tide ${c.heat}`,
+					style: { "--t": c.part }
+				}), P("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("queues.show", { queue: c }),
-					"aria-pressed": l,
-					onClick: () => R({ queue: l ? "" : n }),
-					children: c
+					title: B("queues.show", { queue: l }),
+					"aria-pressed": u,
+					onClick: () => O({ queue: u ? "" : n }),
+					children: l
 				})]
 			}),
-			y("td", {
+			P("td", {
 				class: "n",
 				children: r
 			}),
-			y("td", {
+			P("td", {
 				class: "n time",
-				children: i ? d(s.seconds) : "–"
+				children: i ? x(c.seconds) : "–"
 			}),
-			y("td", {
+			P("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? d(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? x(e.wait_s) : "–"
 			}),
-			y("td", {
+			P("td", {
 				class: "hour",
-				children: y(ci, { counts: tn(t, n, x.value) })
+				children: P(ui, { counts: rn(t, n, o.value) })
 			}),
-			y("td", {
+			P("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
 				children: a
 			}),
-			y("td", {
+			P("td", {
 				class: "n",
-				children: o
+				children: s
 			})
 		]
 	});
 }
-var X = 110, si = 20;
-function ci({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = X / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return y("svg", {
+var J = 110, li = 20;
+function ui({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = J / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return P("svg", {
 		class: "spark",
-		viewBox: `0 0 ${X} ${si}`,
+		viewBox: `0 0 ${J} ${li}`,
 		role: "img",
-		"aria-label": H("queues.hourIs", { most: t }),
-		children: y("path", { d: i })
+		"aria-label": B("queues.hourIs", { most: t }),
+		children: P("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function li({ chat: e, socket: t, name: n }) {
-	let i = e.summary.value.mode === "open", a = f("all"), o = i ? a.value : "staff", c = s(n);
-	return y(p, {
-		class: o === "staff" ? "whispers" : "",
-		draft: e.draft(o),
-		label: o === "staff" ? H("write.coach", { name: c }) : l("write.label"),
-		hint: o === "staff" ? H("write.coach", { name: c }) : l("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: o }),
+function di({ chat: e, socket: t, name: n }) {
+	let r = e.summary.value.mode === "open", i = N("all"), a = r ? i.value : "staff", o = F(n);
+	return P(en, {
+		class: a === "staff" ? "whispers" : "",
+		draft: e.draft(a),
+		label: a === "staff" ? B("write.coach", { name: o }) : M("write.label"),
+		hint: a === "staff" ? B("write.coach", { name: o }) : M("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: a }),
 		onTyping: (n) => {
-			o === "all" && t.send({
+			a === "all" && t.send({
 				op: "typing",
 				session: e.session,
 				on: n
 			});
 		},
-		before: i && y("fieldset", {
+		before: r && P("fieldset", {
 			class: "switch",
-			children: [y("legend", {
+			children: [P("legend", {
 				class: "unseen",
-				children: H("write.to")
-			}), ["all", "staff"].map((t) => y("label", { children: [
-				y("input", {
+				children: B("write.to")
+			}), ["all", "staff"].map((t) => P("label", { children: [
+				P("input", {
 					type: "radio",
 					name: `to-${e.session}`,
-					checked: o === t,
-					onChange: () => a.value = t
+					checked: a === t,
+					onChange: () => i.value = t
 				}),
-				t === "staff" && y(r, { size: "small" }),
-				y("span", {
+				t === "staff" && P(re, { size: "small" }),
+				P("span", {
 					class: "cut",
-					children: t === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: c })
+					children: t === "staff" ? B("write.toColleagues") : B("write.toCustomer", { name: o })
 				})
 			] }, t))]
 		}),
-		after: y(N, {
+		after: P(T, {
 			type: "submit",
 			primary: !0,
-			iconLabel: l("write.send"),
-			icon: te,
+			iconLabel: M("write.send"),
+			icon: ue,
 			class: "send"
 		})
-	}, o);
+	}, a);
 }
 // src/watch/monitored/ChatCard.tsx
-var ui = [
+var ea = [
 	"unseen",
 	"coach",
 	"open"
-], di = {
+], ta = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ea({ chat: e, supervisor: t }) {
-	let { model: n } = e, r = e.summary.value, a = r.nick || H("people.customer"), o = B(r.waitingSince), c = n.events.value.length === 0, l = r.queue ? D(r.queue) : r.service && I(r.service), u = r.agent === t.me;
-	return y("article", {
+function na({ chat: e, supervisor: t }) {
+	let { model: n } = e, r = e.summary.value, i = r.nick || B("people.customer"), a = R(r.waitingSince), o = n.events.value.length === 0, c = r.queue ? d(r.queue) : r.service && s(r.service), l = r.agent === t.me;
+	return P("article", {
 		class: "seat",
-		"aria-label": H("seat.title", { name: s(a) }),
+		"aria-label": B("seat.title", { name: F(i) }),
 		children: [
-			y("header", {
-				class: `tide ${o.heat}`,
-				style: { "--t": o.part },
+			P("header", {
+				class: `tide ${a.heat}`,
+				style: { "--t": a.part },
 				children: [
-					y("h3", {
+					P("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? H("seat.loads") : a
+						children: o ? B("seat.loads") : i
 					}),
-					y(W, { channel: r.channel }),
-					y("span", {
+					P(H, { channel: r.channel }),
+					P("span", {
 						class: "soft cut grow small-text",
-						children: [l, r.agent && H("people.with", { agent: s(S(r.agent)) })].filter(Boolean).join(" · ")
+						children: [c, r.agent && B("people.with", { agent: F(v(r.agent)) })].filter(Boolean).join(" · ")
 					}),
-					r.waitingSince && y("span", {
+					r.waitingSince && P("span", {
 						class: "time",
-						title: H("seat.waits", { time: d(o.seconds) }),
-						children: d(o.seconds)
+						title: B("seat.waits", { time: x(a.seconds) }),
+						children: x(a.seconds)
 					}),
-					!r.isClosed && !c && y(na, {
+					!r.isClosed && !o && P(ia, {
 						chat: e,
-						name: a,
+						name: i,
 						supervisor: t
 					}),
-					y(N, {
+					P(T, {
 						bare: !0,
 						small: !0,
-						iconLabel: H("seat.leave"),
-						icon: E,
+						iconLabel: B("seat.leave"),
+						icon: y,
 						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			y(dn, {
+			P(tr, {
 				model: n,
 				canWrite: r.mode === "open" && !r.isClosed,
-				children: [y(re, { model: n }), y(i, {
+				children: [P(ut, { model: n }), P(lt, {
 					model: n,
-					explain: v,
-					describeWrite: (e) => un(e) ?? H(di[e.frame.op] ?? "seat.more"),
+					explain: g,
+					describeWrite: (e) => er(e) ?? B(ta[e.frame.op] ?? "seat.more"),
 					onEdit: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
 						r.value = r.value ? `${t}
@@ -837,125 +838,125 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			r.isClosed ? y("p", {
+			r.isClosed ? P("p", {
 				class: "under",
-				children: H("seat.over")
-			}) : y("footer", { children: [u ? y("p", {
+				children: B("seat.over")
+			}) : P("footer", { children: [l ? P("p", {
 				class: "under",
 				children: [
-					H("seat.yours"),
+					B("seat.yours"),
 					" ",
-					y("a", {
-						...A("watch", ""),
-						children: H("seat.desk")
+					P("a", {
+						...j("watch", ""),
+						children: B("seat.desk")
 					})
 				]
-			}) : y(ta, {
+			}) : P(ra, {
 				chat: e,
 				supervisor: t
-			}), (r.mode === "coach" || r.mode === "open") && y(li, {
+			}), (r.mode === "coach" || r.mode === "open") && P(di, {
 				chat: e,
 				socket: t.socket,
-				name: a
+				name: i
 			})] })
 		]
 	});
 }
-function ta({ chat: e, supervisor: t }) {
+function ra({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
-	return y("fieldset", {
+	return P("fieldset", {
 		class: "switch",
-		children: [y("legend", {
+		children: [P("legend", {
 			class: "unseen",
-			children: H("seat.part")
-		}), ui.map((r) => y("label", { children: [y("input", {
+			children: B("seat.part")
+		}), ea.map((r) => P("label", { children: [P("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
 			onChange: () => t.join(e, r)
-		}), H(`seat.${r}`)] }, r))]
+		}), B(`seat.${r}`)] }, r))]
 	});
 }
-function na({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return y(de, {
-		label: H("seat.more"),
+	return P(S, {
+		label: B("seat.more"),
 		icon: k,
 		children: [
-			y(N, {
+			P(T, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "hand",
 					session: e,
 					name: n
 				},
-				children: H("act.hand")
+				children: B("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && y(N, {
+			t.value.agent !== r.me && (a || i.isPossible) && P(T, {
 				bare: !0,
 				disabled: a,
 				onClick: () => void i.go(e, t.value.agent || null),
-				children: H(a ? "act.taking" : "act.take")
+				children: B(a ? "act.taking" : "act.take")
 			}),
-			y(N, {
+			P(T, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "routing",
 					session: e,
 					name: n
 				},
-				children: H("act.routingLong")
+				children: B("act.routingLong")
 			}),
-			y(N, {
+			P(T, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "close",
 					session: e,
 					name: n
 				},
-				children: H("act.close")
+				children: B("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function ra({ supervisor: e }) {
+function aa({ supervisor: e }) {
 	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return y("section", {
+	return P("section", {
 		class: "seats",
-		"aria-label": H("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && y("header", { children: [
-			e.followed.value.map((t) => y("span", {
+		"aria-label": B("seats.title"),
+		children: [(e.followed.value.length > 0 || n > 0) && P("header", { children: [
+			e.followed.value.map((t) => P("span", {
 				class: "chip",
-				children: [H("seats.of", { name: s(S(t)) }), y("button", {
+				children: [B("seats.of", { name: F(v(t)) }), P("button", {
 					type: "button",
 					class: "link",
-					"aria-label": H("agents.unfollow", { name: S(t) }),
+					"aria-label": B("agents.unfollow", { name: v(t) }),
 					onClick: () => e.unfollow(t),
-					children: H("seats.stop")
+					children: B("seats.stop")
 				})]
 			}, t)),
-			y("span", { class: "grow" }),
-			n > 0 && y(N, {
+			P("span", { class: "grow" }),
+			n > 0 && P(T, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
-				children: H("seats.clear", { count: n })
+				children: B("seats.clear", { count: n })
 			})
-		] }), y("div", {
+		] }), P("div", {
 			class: "grid",
-			children: [t.map((t) => y(ea, {
+			children: [t.map((t) => P(na, {
 				chat: t,
 				supervisor: e
-			}, t.session)), r.map((e) => y("p", {
+			}, t.session)), r.map((e) => P("p", {
 				class: "seat none",
-				children: H("seats.quiet", { name: s(S(e)) })
+				children: B("seats.quiet", { name: F(v(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var Z = {
+var Y = {
 	nick: "",
 	customer: 0,
 	service: "",
@@ -967,12 +968,12 @@ var Z = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, ia = {
+}, oa = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function aa(e, t, n) {
+function sa(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -988,7 +989,7 @@ function aa(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: ia[String(s)] ?? "open"
+				mode: oa[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1038,17 +1039,17 @@ function aa(e, t, n) {
 	}
 }
 // src/watch/monitored/chat.ts
-var Q = class {
+var X = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		_(this, "session", void 0), _(this, "model", void 0), _(this, "summary", void 0), _(this, "followed", void 0), _(this, "store", void 0), _(this, "next", Z), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		b(this, "session", void 0), b(this, "model", void 0), b(this, "summary", void 0), b(this, "followed", void 0), b(this, "store", void 0), b(this, "next", Y), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = aa(this.next, e, r);
+				this.next = sa(this.next, e, r);
 			}
-		}), this.summary = g(() => this.model.events.value.length ? this.next : Z);
+		}), this.summary = f(() => this.model.events.value.length ? this.next : Y);
 	}
 	draft(e) {
-		return u(this.store, `session.${this.session}.draft.${e}`);
+		return ot(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1065,48 +1066,48 @@ var Q = class {
 			}[e]
 		});
 	}
-}, oa = 3e4, sa = class {
+}, ca = 3e4, la = class {
 	constructor(e) {
-		_(this, "own", w(null)), _(this, "wanted", w(new Set())), _(this, "supervisor", void 0), _(this, "before", null), this.supervisor = e;
+		b(this, "own", t(null)), b(this, "wanted", t(new Set())), b(this, "supervisor", void 0), b(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (M() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (n() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
-		await this.supervisor.report(H("take.done"), async () => {
+		await this.supervisor.report(B("take.done"), async () => {
 			let n = {
-				id: a(),
+				id: A(),
 				...t ? { from: t } : {}
 			};
-			await T("POST /v1/sessions/{session}/pull", {
+			await c("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
 		}), this.want(e, !1);
 	}
 	async transferToSelf(e) {
-		await this.supervisor.report(H("take.comes"), async () => {
+		await this.supervisor.report(B("take.comes"), async () => {
 			try {
 				let t = {
-					id: a(),
+					id: A(),
 					agent: this.supervisor.me
 				};
-				await T("POST /v1/sessions/{session}/transfer", {
+				await c("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), oa);
+			setTimeout(() => this.givesUp(e), ca);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !M() && this.answer(t);
+		e && (this.own.value = e), t && !n() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1114,16 +1115,16 @@ var Q = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: a(),
+				id: A(),
 				session: t
 			}
 		};
-		if (!n) return void T("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(H("take.done"), () => T("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void c("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(B("take.done"), () => c("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: H("take.late"),
+			text: B("take.late"),
 			isError: !0
 		});
 	}
@@ -1133,48 +1134,48 @@ var Q = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await T("POST /v1/agents/me/state", { body: {
-			id: a(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await c("POST /v1/agents/me/state", { body: {
+			id: A(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await T("POST /v1/agents/me/state", { body: {
-			id: a(),
+		this.before = null, e && await c("POST /v1/agents/me/state", { body: {
+			id: A(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, ca = 200, $ = new ut("sessionStorage", "holdfast.watch."), la = class {
+}, Z = 200, Q = new u("sessionStorage", "holdfast.watch."), ua = class {
 	constructor(e) {
-		_(this, "socket", void 0), _(this, "board", w(null)), _(this, "chats", w([])), _(this, "followed", w($.get("followed") ?? [])), _(this, "feedback", w(null)), _(this, "dialog", w(null)), _(this, "trends", new on($)), _(this, "take", void 0), _(this, "me", void 0), _(this, "isUnsupported", w(!1)), _(this, "stopTrends", () => {}), _(this, "boardRequestId", ""), _(this, "followRequests", new Map()), this.me = e.agent, this.socket = new tt(e, {
-			store: $,
+		b(this, "socket", void 0), b(this, "board", t(null)), b(this, "chats", t([])), b(this, "followed", t(Q.get("followed") ?? [])), b(this, "feedback", t(null)), b(this, "dialog", t(null)), b(this, "trends", new cn(Q)), b(this, "take", void 0), b(this, "me", void 0), b(this, "isUnsupported", t(!1)), b(this, "stopTrends", () => {}), b(this, "boardRequestId", ""), b(this, "followRequests", new Map()), this.me = e.agent, this.socket = new oe(e, {
+			store: Q,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new sa(this);
+		}), this.take = new la(this);
 	}
 	start() {
-		let t = g(() => Math.floor(x.value / 6e4));
-		this.stopTrends = e(() => {
-			this.board.value && this.trends.add(this.board.value.queues, t.value * 6e4);
+		let e = f(() => Math.floor(o.value / 6e4));
+		this.stopTrends = E(() => {
+			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
-		for (let e of $.get("seats") ?? []) this.monitor(e);
+		for (let e of Q.get("seats") ?? []) this.monitor(e);
 		this.socket.start();
 	}
 	stop() {
 		this.stopTrends(), this.socket.stop();
 	}
-	monitor(t) {
-		if (this.chats.value.some((e) => e.session === t)) return;
-		let n = new Q(t, {
+	monitor(e) {
+		if (this.chats.value.some((t) => t.session === e)) return;
+		let t = new X(e, {
 			socket: this.socket,
-			store: $,
+			store: Q,
 			me: this.me
 		});
-		this.setChats([...this.chats.value, n]);
-		let r = e(() => {
-			n.model.events.value.length && setTimeout(() => this.enter(n, r), ca);
+		this.setChats([...this.chats.value, t]);
+		let n = E(() => {
+			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1189,10 +1190,10 @@ var Q = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: a(),
+			id: A(),
 			then: "keep"
 		};
-		T("POST /v1/sessions/{session}/leave", {
+		c("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1201,7 +1202,7 @@ var Q = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = a();
+		let t = A();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1211,7 +1212,7 @@ var Q = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: a(),
+			id: A(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1220,18 +1221,18 @@ var Q = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(H("done.handed", { name: s(n) }), async () => {
+		await this.report(B("done.handed", { name: F(n) }), async () => {
 			let n = { session: e };
-			r && await T("POST /v1/sessions/{session}/notes", {
+			r && await c("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: a(),
+					id: A(),
 					text: r
 				}
-			}), await T("POST /v1/sessions/{session}/transfer", {
+			}), await c("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: a(),
+					id: A(),
 					...t
 				}
 			});
@@ -1240,19 +1241,19 @@ var Q = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: a() }
+			body: { id: A() }
 		};
-		await this.report(H("done.closed"), () => T("POST /v1/sessions/{session}/close", t));
+		await this.report(B("done.closed"), () => c("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: a(),
+				id: A(),
 				state: n
 			}
 		};
-		await this.report(H(`done.${n}`, { name: t }), () => T("POST /v1/agents/{agent}/state", r));
+		await this.report(B(`done.${n}`, { name: t }), () => c("POST /v1/agents/{agent}/state", r));
 	}
 	async report(e, t) {
 		try {
@@ -1261,15 +1262,15 @@ var Q = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof oe)) throw e;
+			if (!(e instanceof ae)) throw e;
 			this.feedback.value = {
-				text: v(e.details),
+				text: g(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		F(), this.boardRequestId = a(), this.socket.send({
+		w(), this.boardRequestId = A(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1278,9 +1279,9 @@ var Q = class {
 	}
 	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Q(n.session, {
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new X(n.session, {
 			socket: this.socket,
-			store: $,
+			store: Q,
 			me: this.me,
 			followed: n.agent
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
@@ -1288,13 +1289,13 @@ var Q = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: v(e),
+			text: g(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(z.value?.queues.map(({ queue: e }) => e));
-		z.value && e.some(({ queue: e }) => !t.has(e)) && F();
+		let t = new Set(D.value?.queues.map(({ queue: e }) => e));
+		D.value && e.some(({ queue: e }) => !t.has(e)) && w();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1303,175 +1304,175 @@ var Q = class {
 		let { mode: r } = n.summary.value;
 		this.socket.rewatch(e), setTimeout(() => {
 			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
-		}, ca);
+		}, Z);
 	}
 	drop(e) {
 		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
 	}
 	setChats(e) {
-		this.chats.value = e, $.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
+		this.chats.value = e, Q.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
 	}
 	setFollowed(e) {
-		this.followed.value = e, $.set("followed", e);
+		this.followed.value = e, Q.set("followed", e);
 	}
 };
-function ua({ who: e }) {
-	let t = lt(() => new la(e), []);
-	rt(() => (t.start(), () => t.stop()), []);
+function da({ who: e }) {
+	let t = de(() => new ua(e), []);
+	h(() => (t.start(), () => t.stop()), []);
 	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return y(ct, {
+	return P(ce, {
 		page: "watch",
 		socket: t.socket,
-		status: y(ro, { supervisor: t }),
-		children: [y("main", {
+		status: P(io, { supervisor: t }),
+		children: [P("main", {
 			class: `page ${r ? "watching" : ""}`,
 			children: [
-				y("header", { children: [
-					y("h1", { children: H("title") }),
-					y(eo, {}),
-					y(to, {}),
-					y("span", { class: "grow" }),
-					y("a", {
+				P("header", { children: [
+					P("h1", { children: B("title") }),
+					P(to, {}),
+					P(no, {}),
+					P("span", { class: "grow" }),
+					P("a", {
 						class: "button bare low",
 						href: function() {
-							let e = j.value.unit;
-							return `${se("watch/wall")}?${new URLSearchParams({
+							let e = C.value.unit;
+							return `${et("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(U.value)
+								limit: String(V.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [y(ie, {}), H("wall.open")]
+						children: [P(m, {}), B("wall.open")]
 					})
 				] }),
-				y(no, { supervisor: t }),
-				nt.value ? n ? y(da, {
+				P(ro, { supervisor: t }),
+				ee.value ? n ? P(eo, {
 					supervisor: t,
 					board: n
-				}) : y(io, { isOld: t.isUnsupported.value }) : y(ao, {})
+				}) : P(ao, { isOld: t.isUnsupported.value }) : P(oo, {})
 			]
-		}), y(ir, { supervisor: t })]
+		}), P(or, { supervisor: t })]
 	});
 }
-function da({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = cn(t, j.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return y(L, { children: [
-		t.partial && y("p", {
+function eo({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = un(t, C.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return P(I, { children: [
+		t.partial && P("p", {
 			class: "notice",
 			role: "status",
-			children: H("board.partial")
+			children: B("board.partial")
 		}),
-		y(lr, { board: t }),
-		y(rn, {
+		P(dr, { board: t }),
+		P(on, {
 			board: r,
 			trend: n
 		}),
-		y("div", {
+		P("div", {
 			class: "split",
-			children: [y("div", {
+			children: [P("div", {
 				class: "stack",
 				children: [
-					y(ai, {
+					P(si, {
 						queues: r.queues,
 						trend: n
 					}),
-					y(ei, {
+					P(ni, {
 						supervisor: e,
 						board: t
 					}),
-					i && y(K, {
+					i && P(W, {
 						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), i ? y(ra, { supervisor: e }) : y(K, {
+			}), i ? P(aa, { supervisor: e }) : P(W, {
 				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function eo() {
-	let e = z.value?.units ?? [];
+function to() {
+	let e = D.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = H("filter.unit");
-	return y("select", {
+	let t = B("filter.unit");
+	return P("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: j.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => R({ unit: e.value }),
-		children: [y("option", {
+		value: C.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => O({ unit: e.value }),
+		children: [P("option", {
 			value: "",
-			children: H("filter.units")
-		}), e.map(({ unit: e, title: t }) => y("option", {
+			children: B("filter.units")
+		}), e.map(({ unit: e, title: t }) => P("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function to() {
-	let e = H("filter.limit"), t = [...new Set([...dt, U.value])].sort((e, t) => e - t);
-	return y("select", {
+function no() {
+	let e = B("filter.limit"), t = [...new Set([...tn, V.value])].sort((e, t) => e - t);
+	return P("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: U.value,
+		value: V.value,
 		onChange: ({ currentTarget: e }) => {
-			sn(Number(e.value)), R({ limit: "" });
+			ln(Number(e.value)), O({ limit: "" });
 		},
-		children: t.map((e) => y("option", {
+		children: t.map((e) => P("option", {
 			value: e,
-			children: H("filter.limitIs", { time: d(e) })
+			children: B("filter.limitIs", { time: x(e) })
 		}, e))
 	});
 }
-function no({ supervisor: e }) {
-	let t = e.feedback.value, n = f(0);
-	return b(() => {
-		e.feedback.value && (n.value = x.peek());
-	}), b(() => {
-		x.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), y("div", {
+function ro({ supervisor: e }) {
+	let t = e.feedback.value, n = N(0);
+	return _(() => {
+		e.feedback.value && (n.value = o.peek());
+	}), _(() => {
+		o.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), P("div", {
 		role: t?.isError ? "alert" : "status",
 		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && y(L, { children: [y("span", {
+		children: t && P(I, { children: [P("span", {
 			class: "grow",
 			children: t.text
-		}), y(N, {
+		}), P(T, {
 			bare: !0,
 			small: !0,
-			iconLabel: H("news.away"),
-			icon: E,
+			iconLabel: B("news.away"),
+			icon: y,
 			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
-function ro({ supervisor: e }) {
+function io({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return y("span", { children: t ? H("status.own", { count: t }) : H("status.watch") });
+	return P("span", { children: t ? B("status.own", { count: t }) : B("status.watch") });
 }
-var io = ({ isOld: e }) => y("p", {
+var ao = ({ isOld: e }) => P("p", {
 	class: "empty",
 	role: "status",
-	children: H(e ? "board.old" : "board.waits")
-}), ao = () => y("div", {
+	children: B(e ? "board.old" : "board.waits")
+}), oo = () => P("div", {
 	class: "empty",
 	children: [
-		y("h2", { children: H("need.supervisor") }),
-		y("p", { children: H("need.how") }),
-		y("a", {
-			...A("watch", ""),
-			children: H("seat.desk")
+		P("h2", { children: B("need.supervisor") }),
+		P("p", { children: B("need.how") }),
+		P("a", {
+			...j("watch", ""),
+			children: B("seat.desk")
 		})
 	]
-}), oo = document.getElementById("page");
-await at(navigator.languages, t), oo && ce(y(
+}), $ = document.getElementById("page");
+await i(navigator.languages, se), $ && r(P(
 	// src/watch/Watch.tsx
 	function() {
-		let e = et.value;
-		return e ? y(ua, { who: e }, e.agent) : y(ae, {});
+		let e = ne.value;
+		return e ? P(da, { who: e }, e.agent) : P(tt, {});
 	},
 	{}
-), oo);
+), $);
