@@ -2,4 +2,5 @@
 
 mod local;
 mod metrics;
+mod table;
 mod vectors;
