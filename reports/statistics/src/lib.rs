@@ -1,6 +1,7 @@
 //! Derives statistics from journals, stores them and answers reports.
 
 pub mod aggregate;
+pub mod export;
 pub mod maintenance;
 pub mod progress;
 pub mod query;

@@ -1,0 +1,253 @@
+//! Writes every dataset of each finished local day as `DATASET/date=YYYY-MM-DD/part-N.parquet`.
+//!
+//! The progress row holds a fingerprint of each exported day. Once a night the job writes the days whose
+//! fingerprint is missing or has changed, which covers the new day, missed nights and late changes alike.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_core::metrics;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::{JournalSource, Lease, MaintenanceJob};
+use holdfast_core::store::changes::LEVEL;
+use holdfast_core::store::rows::Batch;
+use holdfast_core::types::Time;
+use holdfast_reports::Day;
+use holdfast_reports::encoding::{DecodeError, Reader, put_integer};
+use holdfast_reports::local::{PERIOD_DAYS_MAX, Period, Zone};
+use holdfast_reports::table::{Format, TableWriter};
+use jiff::civil::{Date, date};
+use jiff::{Timestamp, ToSpan as _};
+
+use super::{Dataset, DatasetReader, ExportError};
+use crate::progress;
+use crate::stored::small;
+
+const JOB: &str = "export";
+const VERSION: u8 = 1;
+/// The local hour from which the previous day is exported.
+const HOUR: i8 = 3;
+/// A day is exported once the statistics cover this many milliseconds after its end, because open journals
+/// announce their changes only every few minutes.
+const SETTLED_AFTER: u64 = 15 * 60_000;
+/// A file ends with the row group that takes it past this size. It is held in memory until it is written.
+const PART_BYTES: usize = 16 << 20;
+const SUCCESS: &str = "_SUCCESS";
+/// The pause between checks starts short, and doubles up to a minute. Failed runs are retried the same way.
+const PAUSE: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(60));
+const EPOCH: Date = date(1970, 1, 1);
+
+/// A directory or bucket. Paths have `/` between their parts, and errors are for the log.
+pub trait Location: Send + Sync + 'static {
+    /// Identifies the location. If it changes, the exported days are written again.
+    fn name(&self) -> &str;
+
+    /// Creates or replaces a file atomically.
+    fn put(&self, path: &str, content: Vec<u8>) -> Wait<Result<(), String>>;
+
+    /// The names of the files in a folder, which need not exist.
+    fn list(&self, folder: &str) -> Wait<Result<Vec<String>, String>>;
+
+    /// Deletes a file, if it exists.
+    fn delete(&self, path: &str) -> Wait<Result<(), String>>;
+}
+
+/// The job that writes the nightly export.
+#[derive(Clone)]
+pub struct NightlyExport {
+    source: Arc<dyn JournalSource>,
+    location: Arc<dyn Location>,
+}
+
+/// The progress row. Dates are counted in days from 1970-01-01.
+struct Exported {
+    /// The first date that is exported: the one that was due when the export was turned on.
+    first: u32,
+    /// The date that was due in the last complete run, or 0.
+    completed: u32,
+    /// When that run ended or, before the first, when the export was turned on.
+    completed_at: Time,
+    fingerprints: BTreeMap<u32, u64>,
+}
+
+/// Resets the gauge when the job ends on this node.
+struct Running;
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        metrics::reports().export_age.set(0);
+    }
+}
+
+impl MaintenanceJob for NightlyExport {
+    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+        let job = self.clone();
+        Box::pin(async move {
+            let (_running, runtime) = (Running, job.source.runtime());
+            let (mut pause, mut completed_at) = (PAUSE.0, runtime.now());
+            loop {
+                if let Err(error) = job.check(&*lease, &mut completed_at).await {
+                    tracing::warn!(error = %error, "the nightly export failed; retrying");
+                }
+                // Never 0, which means that this node does not run the export.
+                let age = (runtime.now().since(completed_at) / 1_000).max(1);
+                metrics::reports().export_age.set(age.cast_signed());
+                runtime.sleep(pause).await;
+                pause = (pause * 2).min(PAUSE.1);
+            }
+        })
+    }
+}
+
+impl NightlyExport {
+    #[must_use]
+    pub fn new(source: Arc<dyn JournalSource>, location: Arc<dyn Location>) -> Self {
+        Self { source, location }
+    }
+
+    /// Runs the export if a day is due and its statistics are complete.
+    async fn check(&self, lease: &dyn Lease, completed_at: &mut Time) -> Result<(), ExportError> {
+        let (center, rows, now) = (self.source.center(), self.source.rows(), self.source.runtime().now());
+        if center.level < LEVEL {
+            return Ok(());
+        }
+        let zone = Zone::named(center.report_zone())?;
+        let due = due_date(&zone, now)?;
+        // A damaged row is replaced, and the export starts again with the day that is due.
+        let stored = progress::load(&*rows, JOB).await?.and_then(|value| Exported::decode(&value).ok());
+        let mut exported = match stored {
+            Some(exported) => exported,
+            None => {
+                let new =
+                    Exported { first: due, completed: 0, completed_at: now, fingerprints: BTreeMap::new() };
+                self.store(lease, &new).await?;
+                new
+            }
+        };
+        *completed_at = exported.completed_at;
+        if exported.completed == due {
+            return Ok(());
+        }
+        let (status, end) = (progress::status(&*rows).await?, period(&zone, due)?.end());
+        if status.is_backfilling || status.as_of < Some(Time(end.start_millis() + SETTLED_AFTER)) {
+            return Ok(());
+        }
+        self.catch_up(lease, &zone, due, &mut exported).await?;
+        (exported.completed, exported.completed_at) = (due, self.source.runtime().now());
+        self.store(lease, &exported).await?;
+        *completed_at = exported.completed_at;
+        Ok(())
+    }
+
+    /// Writes the new and changed days, newest first. Days beyond the longest report are forgotten.
+    async fn catch_up(
+        &self,
+        lease: &dyn Lease,
+        zone: &Zone,
+        due: u32,
+        exported: &mut Exported,
+    ) -> Result<(), ExportError> {
+        let first = exported.first.clamp(due.saturating_sub(PERIOD_DAYS_MAX), due);
+        exported.fingerprints.retain(|number, _| *number >= first);
+        // A local date overlaps the UTC days before and after it.
+        let (rows, days) = (self.source.rows(), (Day(first.saturating_sub(1)), Day(due + 1)));
+        let revisions = progress::day_revisions(&*rows, days.0, days.1).await?;
+        for number in (first..=due).rev() {
+            let day = period(zone, number)?;
+            let of_day: Vec<_> = day.days().map(|utc| revisions.get(&utc)).collect();
+            let inputs = format!("{} {} {of_day:?}", self.location.name(), zone.name());
+            let fingerprint = xxhash_rust::xxh3::xxh3_64(inputs.as_bytes());
+            if exported.fingerprints.insert(number, fingerprint) != Some(fingerprint) {
+                for dataset in Dataset::ALL {
+                    self.write_dataset(lease, dataset, &day).await?;
+                }
+                self.store(lease, exported).await?;
+                tracing::info!("the nightly export has written {}", zone.date(day.start()));
+            }
+        }
+        Ok(())
+    }
+
+    /// Replaces one folder. It has no `_SUCCESS` while its parts may be of different runs. Every change
+    /// follows a fence check, so that an evicted node does not keep overwriting its successor's files.
+    async fn write_dataset(
+        &self,
+        lease: &dyn Lease,
+        dataset: Dataset,
+        day: &Period,
+    ) -> Result<(), ExportError> {
+        let folder = format!("{}/date={}", dataset.name(), day.zone().date(day.start()));
+        let mut reader = DatasetReader::new(self.source.rows(), dataset, day.clone(), None);
+        let mut stale = self.location.list(&folder).await.map_err(ExportError::Location)?;
+        lease.confirm().await;
+        self.location.delete(&format!("{folder}/{SUCCESS}")).await.map_err(ExportError::Location)?;
+        for number in 0.. {
+            let (content, is_last) = next_part(dataset, &mut reader).await?;
+            let name = format!("part-{number}.parquet");
+            lease.confirm().await;
+            self.location.put(&format!("{folder}/{name}"), content).await.map_err(ExportError::Location)?;
+            stale.retain(|other| *other != name && other.starts_with("part-"));
+            if is_last {
+                break;
+            }
+        }
+        lease.confirm().await;
+        for name in stale {
+            self.location.delete(&format!("{folder}/{name}")).await.map_err(ExportError::Location)?;
+        }
+        self.location.put(&format!("{folder}/{SUCCESS}"), Vec::new()).await.map_err(ExportError::Location)
+    }
+
+    async fn store(&self, lease: &dyn Lease, exported: &Exported) -> Result<(), ExportError> {
+        let mutation = progress::store(JOB, exported.encode().into(), lease.stamp().await);
+        Ok(self.source.rows().write(Batch { mutations: vec![mutation] }).await?)
+    }
+}
+
+/// One file, and whether the dataset has ended. A day without rows gets a file with only the schema.
+async fn next_part(dataset: Dataset, reader: &mut DatasetReader) -> Result<(Vec<u8>, bool), ExportError> {
+    let mut writer = TableWriter::new(dataset.columns(), Format::Parquet)?;
+    let (mut content, mut is_last) = (Vec::new(), false);
+    while content.len() < PART_BYTES && !is_last {
+        let rows = reader.next_rows().await?;
+        is_last = rows.is_none();
+        rows.into_iter().flatten().try_for_each(|row| writer.push(row))?;
+        content.append(&mut writer.take()?);
+    }
+    content.append(&mut writer.finish()?);
+    Ok((content, is_last))
+}
+
+/// The latest date whose export is due.
+fn due_date(zone: &Zone, now: Time) -> Result<u32, ExportError> {
+    let now = Timestamp::from_millisecond(now.0.cast_signed())?;
+    let local = zone.rules().to_datetime(now);
+    let today = local.date().since(EPOCH)?.get_days().unsigned_abs();
+    Ok(today.saturating_sub(if local.hour() < HOUR { 2 } else { 1 }))
+}
+
+fn period(zone: &Zone, date: u32) -> Result<Period, ExportError> {
+    Ok(Period::day(zone.clone(), EPOCH.checked_add(i64::from(date).days())?)?)
+}
+
+impl Exported {
+    fn encode(&self) -> Vec<u8> {
+        let mut value = vec![VERSION];
+        let days = self.fingerprints.iter().flat_map(|(date, fingerprint)| [u64::from(*date), *fingerprint]);
+        let head =
+            [self.first.into(), self.completed.into(), self.completed_at.0, self.fingerprints.len() as u64];
+        head.into_iter().chain(days).for_each(|number| put_integer(&mut value, number));
+        value
+    }
+
+    fn decode(value: &[u8]) -> Result<Self, DecodeError> {
+        let mut row = Reader::versioned(value, VERSION)?;
+        let (first, completed, completed_at) = (small(&mut row)?, small(&mut row)?, Time(row.integer()?));
+        let mut fingerprints = BTreeMap::new();
+        for _ in 0..row.integer()? {
+            fingerprints.insert(small(&mut row)?, row.integer()?);
+        }
+        Ok(Self { first, completed, completed_at, fingerprints })
+    }
+}

@@ -1,0 +1,117 @@
+//! Scans the interval rows of a period in time order. A closed conversation is found by its totals, which
+//! are in the quarter hour of its close, and its summary supplies the rest.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use futures_util::future::try_join_all;
+use holdfast_core::store::rows::{Row, Rows};
+use holdfast_core::types::JournalId;
+use holdfast_reports::local::Period;
+use holdfast_reports::table::Cell;
+use holdfast_reports::{IntervalRow, Quarter};
+
+use super::datasets::{Closed, Entry};
+use super::{Dataset, ExportError};
+use crate::aggregate::Summary;
+use crate::rows::Range;
+use crate::rows::intervals::{parse_journal, range};
+use crate::stored::read_summary;
+
+/// Quarter hours whose first page is read at the same time.
+const READ_AHEAD: u32 = 8;
+/// Interval rows that one call converts, and so summaries that are read at the same time.
+const JOURNALS_AT_ONCE: usize = 32;
+
+/// The unconverted part of a quarter hour.
+struct Page {
+    quarter: Quarter,
+    rows: VecDeque<Row>,
+    rest: Option<Range>,
+}
+
+impl Page {
+    async fn read(rows: &dyn Rows, quarter: Quarter, range: Range) -> Result<Self, ExportError> {
+        let (found, rest) = range.page(rows).await?;
+        Ok(Self { quarter, rows: found.into(), rest })
+    }
+}
+
+/// Reads one dataset for one period.
+pub struct DatasetReader {
+    rows: Arc<dyn Rows>,
+    dataset: Dataset,
+    period: Period,
+    units: Option<BTreeSet<String>>,
+    /// The first quarter hour that has no page yet.
+    unread: Quarter,
+    pages: VecDeque<Page>,
+}
+
+impl DatasetReader {
+    /// Only the rows of `units` are read; `None` reads those of all units.
+    #[must_use]
+    pub fn new(
+        rows: Arc<dyn Rows>,
+        dataset: Dataset,
+        period: Period,
+        units: Option<BTreeSet<String>>,
+    ) -> Self {
+        Self { rows, dataset, unread: period.start(), period, units, pages: VecDeque::new() }
+    }
+
+    /// The next rows, in the order of [`Dataset::columns`]. They may be none; only `None` is the end.
+    pub async fn next_rows(&mut self) -> Result<Option<Vec<Vec<Cell>>>, ExportError> {
+        if self.pages.is_empty() {
+            let end = Quarter((self.unread.0 + READ_AHEAD).min(self.period.end().0));
+            let quarters = (self.unread.0..end.0).map(Quarter);
+            let reads: Vec<_> =
+                quarters.map(|quarter| Page::read(&*self.rows, quarter, range(quarter))).collect();
+            (self.pages, self.unread) = (try_join_all(reads).await?.into(), end);
+        }
+        let Some(mut page) = self.pages.pop_front() else { return Ok(None) };
+        let journals = page.rows.drain(..JOURNALS_AT_ONCE.min(page.rows.len()));
+        let conversions: Vec<_> = journals.map(|row| self.convert(page.quarter, row)).collect();
+        let converted = try_join_all(conversions).await?;
+        if !page.rows.is_empty() {
+            self.pages.push_front(page);
+            // Converting a large page needs no read, and would otherwise keep the thread for long.
+            tokio::task::yield_now().await;
+        } else if let Some(rest) = page.rest {
+            self.pages.push_front(Page::read(&*self.rows, page.quarter, rest).await?);
+        }
+        Ok(Some(converted.into_iter().flatten().collect()))
+    }
+
+    async fn convert(&self, quarter: Quarter, row: Row) -> Result<Vec<Vec<Cell>>, ExportError> {
+        let (journal, interval) = (parse_journal(&row.clustering)?, IntervalRow::decode(&row.value)?);
+        let session = match journal {
+            JournalId::Session(session) => Some(session),
+            JournalId::Agent(..) => None,
+        };
+        // A conversation's totals repeat its other vectors, so `intervals` omits them and can simply be summed.
+        let wants_totals = self.dataset != Dataset::Intervals;
+        let entries: Vec<_> = interval
+            .cells()
+            .filter(|(dimensions, _)| dimensions.is_conversation_total() == wants_totals)
+            .filter(|(dimensions, _)| {
+                self.units.as_ref().is_none_or(|units| units.contains(&dimensions.unit))
+            })
+            .map(|(dimensions, vector)| Entry {
+                zone: self.period.zone(),
+                quarter,
+                session,
+                dimensions,
+                vector,
+            })
+            .collect();
+        let Some(&totals) = entries.first().filter(|_| wants_totals) else {
+            return Ok(entries.iter().map(Entry::row).collect());
+        };
+        // A pass stores the summary after the interval rows. Until then the conversation is not exported.
+        let stored = read_summary(&*self.rows, &journal).await?.map(|stored| stored.summary);
+        let Some(Summary::Conversation(summary)) = stored else { return Ok(Vec::new()) };
+        let closed = summary.closed.map(|closure| Closed { totals, summary: &summary, closure });
+        Ok(closed.map_or_else(Vec::new, |closed| self.dataset.rows(&closed)))
+    }
+}

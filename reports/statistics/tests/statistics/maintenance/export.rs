@@ -1,0 +1,135 @@
+//! The nightly export, over several nights.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::future::{pending, ready};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize, Ordering::SeqCst};
+
+use holdfast_core::metrics;
+use holdfast_core::runtime::Runtime as _;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::{Lease, MaintenanceJob as _};
+use holdfast_core::store::changes::ChangeState;
+use holdfast_statistics::export::{Location, NightlyExport};
+use parking_lot::Mutex;
+
+use super::store::Clock;
+use super::world::{END, History, View, World};
+
+const HOUR: u64 = 3_600_000;
+
+/// A location in memory, which is also the job's lease.
+#[derive(Default)]
+struct Folder {
+    files: Mutex<BTreeMap<String, Vec<u8>>>,
+    /// The dates for which files were written.
+    written: Mutex<BTreeSet<String>>,
+    is_down: AtomicBool,
+    is_fenced: AtomicBool,
+    /// Failed requests, and fence checks that never ended.
+    refusals: AtomicUsize,
+    stamp: AtomicI64,
+}
+
+impl Location for Folder {
+    fn name(&self) -> &str {
+        "memory"
+    }
+
+    fn put(&self, path: &str, content: Vec<u8>) -> Wait<Result<(), String>> {
+        if self.is_down.load(SeqCst) {
+            self.refusals.fetch_add(1, SeqCst);
+            return Box::pin(ready(Err("unavailable".to_owned())));
+        }
+        self.written.lock().extend(path.split('/').nth(1).map(|folder| folder.replace("date=2026-", "")));
+        self.files.lock().insert(path.to_owned(), content);
+        Box::pin(ready(Ok(())))
+    }
+
+    fn list(&self, folder: &str) -> Wait<Result<Vec<String>, String>> {
+        let files = self.files.lock();
+        let names = files.keys().filter_map(|path| Some(path.strip_prefix(folder)?[1..].to_owned()));
+        Box::pin(ready(Ok(names.collect())))
+    }
+
+    fn delete(&self, path: &str) -> Wait<Result<(), String>> {
+        self.files.lock().remove(path);
+        Box::pin(ready(Ok(())))
+    }
+}
+
+impl Lease for Folder {
+    fn stamp(&self) -> Wait<i64> {
+        Box::pin(ready(self.stamp.fetch_add(1, SeqCst) + 1))
+    }
+
+    fn confirm(&self) -> Wait<()> {
+        if !self.is_fenced.load(SeqCst) {
+            return Box::pin(ready(()));
+        }
+        self.refusals.fetch_add(1, SeqCst);
+        Box::pin(pending())
+    }
+}
+
+/// Moves the clock to some hours after the end of the history, and brings the statistics up to date.
+async fn advance(world: &mut World, hours: u32) {
+    world.clock = Clock::starting(END.plus(u64::from(hours) * HOUR));
+    let _task = world.start(hours + 1);
+    world.catch_up().await;
+}
+
+/// Runs a new job until the condition holds, and returns the dates that it wrote.
+async fn export(world: &World, folder: &Arc<Folder>, is_done: impl Fn() -> bool) -> Vec<String> {
+    let job = NightlyExport::new(Arc::new(world.clone()), folder.clone()).run(folder.clone());
+    tokio::select! {
+        () = job => panic!("the job ended"),
+        () = world.clock.until("the export", async || is_done()) => {}
+    }
+    std::mem::take(&mut *folder.written.lock()).into_iter().collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_nightly_export_catches_up_and_rewrites_only_changed_days() {
+    let (mut world, folder) = (History::generate().await.world(), Arc::<Folder>::default());
+    let age = || metrics::reports().export_age.get();
+    let is_current = || (1..60).contains(&age());
+    let late = world.sessions()[0];
+    world.views.lock().insert(late, View::Half);
+
+    // It is 00:50 on 5 March in Berlin, so 4 March is not due yet. A day without rows has files too.
+    advance(&mut world, 0).await;
+    assert_eq!(export(&world, &folder, is_current).await, ["03-03"]);
+    assert_eq!((folder.files.lock().len(), age()), (8, 0));
+
+    // Two nights later: an evicted node changes nothing, and an unavailable location is retried.
+    advance(&mut world, 27).await;
+    let stale = "conversations/date=2026-03-04/part-7.parquet";
+    folder.files.lock().insert(stale.to_owned(), Vec::new());
+    folder.is_fenced.store(true, SeqCst);
+    assert!(export(&world, &folder, || folder.refusals.load(SeqCst) == 1).await.is_empty());
+    folder.is_fenced.store(false, SeqCst);
+    folder.is_down.store(true, SeqCst);
+    assert!(
+        export(&world, &folder, || folder.refusals.load(SeqCst) > 3 && age() > 26 * 3_600).await.is_empty()
+    );
+    folder.is_down.store(false, SeqCst);
+    assert_eq!(export(&world, &folder, is_current).await, ["03-04", "03-05"]);
+    assert!(!folder.files.lock().contains_key(stale));
+    assert!(folder.files.lock().contains_key("chat_session_fact/date=2026-03-04/_SUCCESS"));
+    assert!(export(&world, &folder, is_current).await.is_empty(), "a successor repeats nothing");
+
+    // A conversation of 4 March is counted late.
+    let conversations = || folder.files.lock()["conversations/date=2026-03-04/part-0.parquet"].clone();
+    let before = conversations();
+    world.views.lock().clear();
+    world.announce(late, ChangeState::Archived, world.clock.now()).await;
+    advance(&mut world, 51).await;
+    let written = export(&world, &folder, is_current).await;
+    assert!(
+        written.iter().any(|date| date == "03-04") && written.iter().any(|date| date == "03-06"),
+        "{written:?}"
+    );
+    assert!(!written.iter().any(|date| date == "03-03"), "{written:?}");
+    assert_ne!(conversations(), before);
+}
