@@ -83,6 +83,13 @@ search:
     size: 8Gi
     storageClass: ""
 
+# The nightly Parquet export of statistics, which is off until it has a location.
+export:
+  # For a bucket, set settings.export.url, such as "s3://analytics/chat". This Secret is like files.secretName.
+  secretName: ""
+  # For a shared directory: a PersistentVolumeClaim that all nodes can mount (ReadWriteMany).
+  existingClaim: ""
+
 # Additional CA certificates for outbound TLS: bots, webhooks, SMTP, identity providers and S3.
 caBundle:
   # A ConfigMap whose keys hold PEM certificates. They are trusted in addition to the public roots.

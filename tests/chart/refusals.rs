@@ -34,6 +34,7 @@ const OF_A_CLUSTER: [(&str, &str); 23] = [
         "a directory inside each pod",
     ),
     ("settings.files.url=s3://a,files.existingClaim=b", "either files.existingClaim or"),
+    ("settings.export.url=s3://a,export.existingClaim=b", "either export.existingClaim or"),
     ("services.public.externalTrafficPolicy=Local", "requires the type NodePort or LoadBalancer"),
     ("serviceAccount.name=a,serviceAccount.annotations.b=c", "either name or annotations"),
 ];

@@ -7,9 +7,11 @@ cassandra:
   secretName: demo-superuser
 center: {secretName: holdfast-center}
 files: {secretName: holdfast-files}
+export: {secretName: holdfast-export}
 search: {persistence: {enabled: true, size: 20Gi}}
 settings:
   search: {max_age: 730d}
+  export: {url: "s3://analytics/chat", region: eu-central-1}
   store: {reserve: 1GiB, cassandra: {connections: 2}}
   listen: {public: {connections: 1000000}, staff: {connections: 2000}}
   create: {per_node: 4000000000}

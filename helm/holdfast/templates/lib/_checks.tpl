@@ -89,6 +89,12 @@
 {{- $found = append $found "settings.files.url is a directory inside each pod, so a node could not serve another node's files. Use files.existingClaim, a writable shared volume in extraVolumes, or an s3:// URL." -}}
 {{- end -}}
 {{- end -}}
+{{- $exportUrl := ((.Values.settings).export).url | default "" | trim -}}
+{{- if and $exportUrl (.Values.export).existingClaim -}}
+{{- $found = append $found "export: set either export.existingClaim or settings.export.url." -}}
+{{- else if and $exportUrl $severalNodes (not (hasPrefix "s3://" $exportUrl)) -}}
+{{- $found = append $found "settings.export.url must be an s3:// URL, because any node may write the export. For a shared directory, use export.existingClaim." -}}
+{{- end -}}
 {{- if contains "@" ((.Values.proxy).url | default "") -}}
 {{- $found = append $found "proxy.url has a password, which would be visible in the pod spec. Set HTTP_PROXY and HTTPS_PROXY from a Secret in extraEnv instead." -}}
 {{- end -}}

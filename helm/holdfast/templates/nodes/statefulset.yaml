@@ -13,6 +13,7 @@
 {{- if include "holdfast.mutual" . }}{{ $_ := set $folders "peer" (include "holdfast.peerSecret" .) }}{{ end }}
 {{- with .Values.center.secretName }}{{ $_ := set $folders "center" . }}{{ end }}
 {{- with .Values.files.secretName }}{{ $_ := set $folders "files" . }}{{ end }}
+{{- with (.Values.export).secretName }}{{ $_ := set $folders "export" . }}{{ end }}
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
 {{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}
 {{- $hasIndexVolume := and (eq $pool "nodes") ((.Values.search).persistence).enabled }}
@@ -79,6 +80,12 @@ spec:
             {{- if .Values.files.existingClaim }}
             {{- include "holdfast.env" (list "files.url" "/var/lib/holdfast-files") | trim | nindent 12 }}
             {{- end }}
+            {{- if (.Values.export).secretName }}
+            {{- include "holdfast.env" (list "export.key_file" "/etc/holdfast/export/key") | trim | nindent 12 }}
+            {{- end }}
+            {{- if (.Values.export).existingClaim }}
+            {{- include "holdfast.env" (list "export.url" "/var/lib/holdfast-export") | trim | nindent 12 }}
+            {{- end }}
             {{- if not $indexes }}
             {{- include "holdfast.env" (list "search.index" false) | trim | nindent 12 }}
             {{- else if $hasIndexVolume }}
@@ -116,8 +123,11 @@ spec:
             {{- if .Values.files.existingClaim }}
             - {name: shared-files, mountPath: /var/lib/holdfast-files}
             {{- end }}
+            {{- if (.Values.export).existingClaim }}
+            - {name: nightly-export, mountPath: /var/lib/holdfast-export}
+            {{- end }}
             {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
-      {{- if or $folders $extraVolumes .Values.files.existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
+      {{- if or $folders $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
       volumes:
         {{- if include "holdfast.dropsPods" . }}
         # The token that Kubernetes would automount, for this pod only.
@@ -136,6 +146,10 @@ spec:
         {{- with include "holdfast.volumes" $folders | trim }}{{ . | nindent 8 }}{{ end }}
         {{- with .Values.files.existingClaim }}
         - name: shared-files
+          persistentVolumeClaim: {claimName: {{ . }}}
+        {{- end }}
+        {{- with (.Values.export).existingClaim }}
+        - name: nightly-export
           persistentVolumeClaim: {claimName: {{ . }}}
         {{- end }}
         {{- with $extraVolumes }}{{ . | nindent 8 }}{{ end }}
