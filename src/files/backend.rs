@@ -56,13 +56,7 @@ impl FileBackend {
     /// # Errors
     /// If it cannot be created or accessed.
     pub fn directory(path: &Path) -> io::Result<Self> {
-        use std::os::unix::fs::DirBuilderExt as _;
-        std::fs::DirBuilder::new().recursive(true).mode(0o700).create(path)?;
-        let path = path.canonicalize()?;
-        let store = LocalFileSystem::new_with_prefix(&path).map_err(io::Error::other)?;
-        // Like a message, an acknowledged file must survive a power failure.
-        let store = store.with_fsync(true).with_automatic_cleanup(true);
-        Ok(Self::Directory(Arc::new(store), path))
+        open_directory(path).map(|(store, path)| Self::Directory(store, path))
     }
 
     /// Configures a bucket without contacting it.
@@ -70,19 +64,7 @@ impl FileBackend {
     /// # Errors
     /// If the settings are inconsistent.
     pub fn bucket(bucket: &Bucket) -> Result<Self, FilesError> {
-        let mut builder = match &bucket.key {
-            Some((name, secret)) => {
-                AmazonS3Builder::new().with_access_key_id(name).with_secret_access_key(secret.expose_secret())
-            }
-            None => AmazonS3Builder::from_env(),
-        };
-        builder = builder.with_bucket_name(&bucket.name).with_region(&bucket.region);
-        // Files are deleted one at a time, and not every S3 server implements DeleteObjects.
-        builder = builder.with_disable_bulk_delete(true);
-        if let Some(endpoint) = &bucket.endpoint {
-            builder = builder.with_endpoint(endpoint).with_allow_http(endpoint.starts_with("http://"));
-        }
-        builder.build().map(|store| Self::Bucket(Arc::new(store))).map_err(files_error)
+        open_bucket(bucket).map(Self::Bucket)
     }
 
     /// Stores files in the conversation store.
@@ -191,6 +173,34 @@ impl BackendWriter {
             let _ = writer.abort().await;
         }
     }
+}
+
+/// The store of a directory, which is created if necessary, and its canonical path.
+pub fn open_directory(path: &Path) -> io::Result<(Arc<dyn ObjectStore>, PathBuf)> {
+    use std::os::unix::fs::DirBuilderExt as _;
+    std::fs::DirBuilder::new().recursive(true).mode(0o700).create(path)?;
+    let path = path.canonicalize()?;
+    let store = LocalFileSystem::new_with_prefix(&path).map_err(io::Error::other)?;
+    // Like a message, an acknowledged file must survive a power failure.
+    let store = store.with_fsync(true).with_automatic_cleanup(true);
+    Ok((Arc::new(store), path))
+}
+
+/// The store of a bucket, which is not contacted yet.
+pub fn open_bucket(bucket: &Bucket) -> Result<Arc<dyn ObjectStore>, FilesError> {
+    let mut builder = match &bucket.key {
+        Some((name, secret)) => {
+            AmazonS3Builder::new().with_access_key_id(name).with_secret_access_key(secret.expose_secret())
+        }
+        None => AmazonS3Builder::from_env(),
+    };
+    builder = builder.with_bucket_name(&bucket.name).with_region(&bucket.region);
+    // Files are deleted one at a time, and not every S3 server implements DeleteObjects.
+    builder = builder.with_disable_bulk_delete(true);
+    if let Some(endpoint) = &bucket.endpoint {
+        builder = builder.with_endpoint(endpoint).with_allow_http(endpoint.starts_with("http://"));
+    }
+    Ok(Arc::new(builder.build().map_err(files_error)?))
 }
 
 /// Reads a local file in large chunks, because the stream of `object_store` reads only 8 KiB at a time.

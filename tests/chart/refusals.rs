@@ -6,7 +6,7 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Values on top of a cluster's, and what the refusal says.
-const OF_A_CLUSTER: [(&str, &str); 23] = [
+const OF_A_CLUSTER: [(&str, &str); 24] = [
     ("cassandra.contactPoints=null", "cassandra.contactPoints is missing"),
     ("cassandra.datacenter=", "nodetool status"),
     ("center.secretName=", "kubectl create secret generic holdfast-center --from-file=center.toml"),

@@ -34,8 +34,8 @@ values = ["{{ nick }}"]
 /// Build Holdfast, start one node with demo agents, and print where to chat.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Conversations are kept across runs; --fresh starts with an empty store. Arguments after -- are passed to
-`holdfast serve`.
+    after_help = "A new store gets two weeks of sample history. Conversations are kept across runs; --fresh starts again.
+Arguments after -- are passed to `holdfast serve`.
 
 Examples:
   cargo xtask demo
@@ -55,9 +55,12 @@ pub struct Args {
     /// Port of the phone page; after changing it, start with --fresh
     #[arg(long, default_value_t = 7090, value_name = "PORT")]
     phone_port: u16,
-    /// Start with an empty store
+    /// Delete the data of earlier runs first
     #[arg(long)]
     fresh: bool,
+    /// Do not generate sample history in a new store
+    #[arg(long)]
+    empty: bool,
     /// Build with optimizations: slower to build, faster to run
     #[arg(long)]
     release: bool,
@@ -97,7 +100,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         node.args(["--center", "config/flows.example.toml"]);
         println!("{FLOWS}");
     } else {
-        node.arg("--demo");
+        node.arg(if args.empty { "--demo" } else { "--sample-data" });
     }
     node.args(&args.serve).current_dir(step::root());
     Err(node.exec()).context("the node cannot be started")

@@ -5,18 +5,20 @@ pub mod cassandra;
 mod cluster;
 mod edge_process;
 mod embedded;
+mod export;
 mod figures;
 mod files;
 #[cfg(test)]
 mod maps;
 mod pods;
+mod sample;
 mod watch;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use super::assembly::{Build, Built, Peering, Within};
-use super::cli::demo;
+use super::cli::demo::{self, Initial};
 use super::config::{Create, Millis, Role, Settings, StoreKind};
 use super::lifecycle::Lifecycle;
 use super::logs;
@@ -38,12 +40,12 @@ use holdfast_statistics::maintenance::MaintenanceTask;
 /// Builds a node on the store of its settings.
 struct Inside {
     /// The contact center to begin with, if the store has none.
-    initial: Option<String>,
+    initial: Initial,
 }
 
 /// The builder of this release; `initial` is the contact center to begin with, if the store of a node has none.
 #[must_use]
-pub fn build(role: Role, initial: Option<String>) -> Box<dyn Build> {
+pub fn build(role: Role, initial: Initial) -> Box<dyn Build> {
     match role {
         Role::Node => Box::new(Inside { initial }),
         Role::Edge => Box::new(edge_process::Outside),
@@ -81,7 +83,7 @@ impl Build for Inside {
                 StoreKind::Embedded => embedded::start(&settings, &runtime).await?,
                 StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&life, peer)).await?,
             };
-            begin_with(running.router.as_ref(), &runtime, self.initial).await?;
+            initialize(running.router.as_ref(), &runtime, self.initial).await?;
             built(&settings, runtime, running)
         })
     }
@@ -97,6 +99,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
     router.maintain(Arc::new(MaintenanceTask::new(router.journals())));
+    export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     if settings.search.index {
         shared.indexes.set_local(start_indexer(settings, &*router));
@@ -145,6 +148,22 @@ fn start_indexer(settings: &Settings, router: &dyn StaffRouter) -> Indexer {
 fn strangers(settings: &Settings) -> (auth::creations::Bounds, Proxies) {
     let Create { per_address, per_node } = settings.create;
     (auth::creations::Bounds { per_address, per_node }, Proxies::new(settings.listen.proxies.0.clone()))
+}
+
+/// Fills a store that has no configuration yet.
+async fn initialize(
+    router: &dyn StaffRouter,
+    runtime: &Arc<dyn Runtime>,
+    initial: Initial,
+) -> anyhow::Result<()> {
+    match initial {
+        Initial::Center(text) => begin_with(router, runtime, text).await,
+        Initial::Sample(options) => {
+            let Some(text) = sample::fill(&options, router, &**runtime).await? else { return Ok(()) };
+            begin_with(router, runtime, Some(text)).await?;
+            begin_responses(router).await
+        }
+    }
 }
 
 /// Puts the first contact center in force. A store that is busy with its own start may leave that unanswered for a while.

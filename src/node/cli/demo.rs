@@ -1,16 +1,49 @@
 //! The demo contact center and what is printed about it. Its passwords are known to everybody: never for real customers.
 
-use crate::node::addresses::Addresses;
+use clap::Args;
+pub use holdfast_sample::DEMO_CENTER as CENTER;
 
-/// The demo's configuration: queues and agents, a custom flow, and the features of storage level 3.
-pub const CENTER: &str = concat!(
-    include_str!("../../../config/demo.toml"),
-    include_str!("../../../config/demo-flow.toml"),
-    include_str!("../../../config/demo-routing.toml"),
-);
+use crate::node::addresses::Addresses;
+use crate::types::Time;
 
 /// Standard responses of the demo.
 pub const RESPONSES: &str = include_str!("../../../config/demo-responses.toml");
+
+/// The options of `serve` that generate history.
+#[derive(Clone, Debug, Default, Args)]
+pub struct SampleOptions {
+    /// Like --demo, but first fill an empty store with generated conversations, agents' days and contacts
+    #[arg(long, conflicts_with = "center")]
+    pub sample_data: bool,
+    /// The number of generated conversations
+    #[arg(long, value_name = "COUNT", default_value_t = 2_000, requires = "sample_data")]
+    pub sample_conversations: u64,
+    /// The number of whole days that they fill, before the day on which they end
+    #[arg(long, value_name = "COUNT", default_value_t = 14, requires = "sample_data")]
+    pub sample_days: u64,
+    /// When the generated history ends, such as 2026-03-31T18:00:00Z [default: now]
+    #[arg(long, value_name = "TIME", value_parser = parse_time, requires = "sample_data")]
+    pub sample_end: Option<Time>,
+}
+
+fn parse_time(text: &str) -> Result<Time, &'static str> {
+    crate::json::time::parse(text).ok_or("expected a time such as 2026-03-31T18:00:00Z")
+}
+
+/// What a node puts into a store that has no configuration.
+#[derive(Clone, Debug)]
+pub enum Initial {
+    /// This configuration, if there is one.
+    Center(Option<String>),
+    /// Generated history, and the configuration that fits it.
+    Sample(SampleOptions),
+}
+
+/// Added to the greeting if the store may hold sample data.
+#[must_use]
+pub fn sample_greeting(addresses: &Addresses) -> String {
+    format!("To see the sample data, sign in as sue at {0}/reports or {0}/history\n", addresses.staff)
+}
 
 /// Where to chat, and as whom.
 #[must_use]

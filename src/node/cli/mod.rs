@@ -10,7 +10,7 @@ mod mask;
 mod process;
 mod remote;
 mod responses;
-mod routing;
+pub(super) mod routing;
 mod schema;
 mod secrets;
 mod serve;
@@ -22,6 +22,7 @@ use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 
+use self::demo::{Initial, SampleOptions};
 use super::assembly::Build;
 use super::config::Role;
 use super::exit::Exit;
@@ -131,6 +132,7 @@ pub enum Command {
 const SERVE_HELP: &str = "\
 Examples:
   holdfast serve --demo --data /tmp/holdfast-demo
+  holdfast serve --sample-data --data /tmp/holdfast-sample
   holdfast serve --config holdfast.toml --center center.toml
   holdfast serve --config holdfast.toml --join node-1:7083
 
@@ -196,6 +198,8 @@ pub struct Serve {
     /// Load the demo contact center if the store has no configuration, and print its URLs
     #[arg(long)]
     pub demo: bool,
+    #[command(flatten)]
+    pub sample: SampleOptions,
 }
 
 /// Subcommands of `config`.
@@ -286,7 +290,7 @@ pub struct Remote {
 
 /// Does what was asked. `build` makes the inside of a process for `serve`.
 #[must_use]
-pub fn run(command: Command, build: impl FnOnce(Role, Option<String>) -> Box<dyn Build>) -> ExitCode {
+pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> ExitCode {
     let done = match command {
         Command::Serve(options) => serve::serve(&options, build),
         Command::Config(Config::Check { config, files }) => process::check(config, &files),

@@ -1,6 +1,10 @@
 //! A running node as the command line sees it: its ops listener over HTTP. Never prints the key that it sends.
 
+use std::path::Path;
+use std::time::Duration;
+
 use anyhow::{Context as _, bail};
+use reqwest::ClientBuilder;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -41,7 +45,22 @@ struct Acted {
 impl Node {
     /// The node that the options name.
     pub fn of(options: &Remote) -> anyhow::Result<Self> {
-        let key = match &options.key_file {
+        Self::new(&options.ops, options.key_file.as_deref(), |builder| {
+            builder.timeout(Duration::from_secs(30))
+        })
+    }
+
+    /// A listener whose responses may take any time, as long as they make progress.
+    pub fn for_downloads(url: &str, key_file: Option<&Path>) -> anyhow::Result<Self> {
+        Self::new(url, key_file, |builder| builder.read_timeout(Duration::from_secs(600)))
+    }
+
+    fn new(
+        url: &str,
+        key_file: Option<&Path>,
+        limit: fn(ClientBuilder) -> ClientBuilder,
+    ) -> anyhow::Result<Self> {
+        let key = match key_file {
             Some(file) => {
                 let cannot = || format!("cannot read {}", file.display());
                 let bytes = std::fs::read(file).with_context(cannot)?;
@@ -51,10 +70,8 @@ impl Node {
                 .ok()
                 .context("no key: set HOLDFAST_KEY to an API key or admin token, or use --key-file")?,
         };
-        let client = crate::outbound::http_client::build(|builder| {
-            builder.timeout(std::time::Duration::from_secs(30))
-        })?;
-        let url = options.ops.trim_end_matches('/').to_owned();
+        let client = crate::outbound::http_client::build(limit)?;
+        let url = url.trim_end_matches('/').to_owned();
         Ok(Self { client, url, key: SecretString::from(key.trim().to_owned()) })
     }
 
@@ -70,8 +87,13 @@ impl Node {
 
     /// Reads JSON.
     pub async fn get<T: DeserializeOwned>(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<T> {
+        Ok(self.open(path, query).await?.json().await?)
+    }
+
+    /// Gets a successful response whose body is not read yet.
+    pub async fn open(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<reqwest::Response> {
         let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
-        Ok(self.send(self.client.get(format!("{}{path}?{query}", self.url))).await?.json().await?)
+        self.send(self.client.get(format!("{}{path}?{query}", self.url))).await
     }
 
     /// Posts JSON, and reads the JSON of the response.

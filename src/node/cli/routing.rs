@@ -258,7 +258,7 @@ async fn active_center(node: &Node) -> anyhow::Result<Center> {
 }
 
 /// A progress bar on a terminal's stderr, which disappears when it is dropped.
-pub(super) fn progress(total: Option<usize>, what: &'static str) -> ProgressBar {
+pub(in crate::node) fn progress(total: Option<usize>, what: &'static str) -> ProgressBar {
     let (bar, template) = match total {
         Some(total) => (ProgressBar::new(total as u64), "{bar:30} {pos}/{len} {msg}"),
         None => (ProgressBar::new_spinner(), "{spinner} {pos} {msg}"),

@@ -6,22 +6,25 @@ use super::super::config::{Flags, Role, Settings, Sources, load, unknown_variabl
 use super::super::exit::Exit;
 use super::super::listeners::Files;
 use super::super::logs;
+use super::demo::Initial;
 use super::{Serve, Wrong, center, demo};
 
 /// Runs a node to its end.
-pub fn serve(
-    options: &Serve,
-    build: impl FnOnce(Role, Option<String>) -> Box<dyn Build>,
-) -> anyhow::Result<Exit> {
+pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> anyhow::Result<Exit> {
     let sources = Sources::of_process(options.config.clone(), flags(options));
     let mut settings =
         load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?;
-    if settings.node.role == Role::Edge && (options.demo || !options.center.is_empty()) {
+    let is_demo = options.demo || options.sample.sample_data;
+    if settings.node.role == Role::Edge && (is_demo || !options.center.is_empty()) {
         let why =
             "--demo and --center are not allowed on an edge, which receives its configuration from the nodes";
         return Err(Wrong(why.to_owned()).into());
     }
-    let initial = initial(options)?;
+    let initial = if options.sample.sample_data {
+        Initial::Sample(options.sample.clone())
+    } else {
+        Initial::Center(initial(options)?)
+    };
     assembly::prepare(&settings.store.directory).map_err(|error| {
         Wrong(format!("store.directory: {} cannot be created: {error}", settings.store.directory.display()))
     })?;
@@ -36,8 +39,11 @@ pub fn serve(
     }
     let runtime = runtime(&settings)?;
     let ready = |addresses: &Addresses| {
-        if options.demo {
+        if is_demo {
             println!("{}", demo::greeting(addresses));
+        }
+        if options.sample.sample_data {
+            println!("{}", demo::sample_greeting(addresses));
         }
     };
     let ended = runtime.block_on(assembly::run(&settings, build(settings.node.role, initial), ready));

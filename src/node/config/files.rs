@@ -67,8 +67,27 @@ impl Settings {
     /// The name of the bucket's key and its secret.
     #[must_use]
     pub fn bucket_key(&self) -> Option<(String, SecretString)> {
-        let mut words = self.files_key.as_ref()?.expose_secret().split_whitespace();
-        Some((words.next()?.to_owned(), SecretString::from(words.next()?.to_owned())))
+        split_key(self.files_key.as_ref()?)
+    }
+}
+
+/// The access key id and the secret key in the content of a key file.
+pub(super) fn split_key(key: &SecretString) -> Option<(String, SecretString)> {
+    let mut words = key.expose_secret().split_whitespace();
+    Some((words.next()?.to_owned(), SecretString::from(words.next()?.to_owned())))
+}
+
+/// Checks a bucket's endpoint and key, each given with the name of its setting.
+pub(super) fn check_bucket(
+    endpoint: (&'static str, Option<&str>),
+    key: (&'static str, Option<&SecretString>),
+    problems: &mut Vec<Problem>,
+) {
+    if endpoint.1.is_some_and(|url| !url.starts_with("https://") && !url.starts_with("http://")) {
+        problems.push((endpoint.0, "is not a valid URL".to_owned()));
+    }
+    if key.1.is_some_and(|key| split_key(key).is_none()) {
+        problems.push((key.0, "must contain two words: the access key id and the secret key".to_owned()));
     }
 }
 
@@ -84,14 +103,11 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         }
         _ => {}
     }
-    let is_web = |url: &String| url.starts_with("https://") || url.starts_with("http://");
-    if files.endpoint.as_ref().is_some_and(|url| !is_web(url)) {
-        problems.push(("files.endpoint", "is not a valid URL".to_owned()));
-    }
-    if settings.files_key.is_some() && settings.bucket_key().is_none() {
-        let why = "must contain two words: the access key id and the secret key";
-        problems.push(("files.key_file", why.to_owned()));
-    }
+    check_bucket(
+        ("files.endpoint", files.endpoint.as_deref()),
+        ("files.key_file", settings.files_key.as_ref()),
+        problems,
+    );
     let is_place = |at: &String| at.starts_with('/') || super::addresses::is_host_port(at);
     if files.scanner.as_ref().is_some_and(|at| !is_place(at)) {
         problems.push(("files.scanner", "is neither an address nor the path of a socket".to_owned()));

@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 72] = [
+pub const KEYS: [Key; 76] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -349,6 +349,25 @@ pub const KEYS: [Key; 72] = [
         "",
         "a duration of at least \"1d\", such as \"730d\"",
         "Older conversations and items are not indexed. Default: no limit.",
+    ),
+    key(
+        "export.url",
+        "",
+        "path of a directory, s3://BUCKET, s3://BUCKET/PREFIX",
+        "Where the nightly Parquet export is written; the same on all nodes. By default there is none.",
+    ),
+    key(
+        "export.endpoint",
+        "",
+        "an http:// or https:// URL",
+        "S3 endpoint of the export. The default is Amazon S3.",
+    ),
+    key("export.region", "\"us-east-1\"", "name of a region", "Region of the export's bucket."),
+    key(
+        "export.key_file",
+        "",
+        "path of a file with two words",
+        "Access key id and secret key. HOLDFAST_EXPORT__KEY overrides it. Default: `AWS_` variables or role.",
     ),
 ];
 

@@ -34,12 +34,16 @@ const PASSWORD_VARIABLE: &str = "HOLDFAST_STORE__CASSANDRA__PASSWORD";
 /// The variable that holds the key of a bucket.
 const KEY_VARIABLE: &str = "HOLDFAST_FILES__KEY";
 
+/// The variable that holds the key of the export's bucket.
+const EXPORT_KEY_VARIABLE: &str = "HOLDFAST_EXPORT__KEY";
+
 /// Variables that hold secrets, and the keys of the files that may hold them instead.
-pub(super) const SECRETS: [(&str, &str); 4] = [
+pub(super) const SECRETS: [(&str, &str); 5] = [
     (SECRET_VARIABLE, "cluster.secret_file"),
     (EDGE_SECRET_VARIABLE, "cluster.edge_secret_file"),
     (PASSWORD_VARIABLE, "store.cassandra.password_file"),
     (KEY_VARIABLE, "files.key_file"),
+    (EXPORT_KEY_VARIABLE, "export.key_file"),
 ];
 
 /// Names of the layers, by which a value's place is found again.
@@ -115,6 +119,8 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     settings.cassandra_password = reading.secret(password, sources.environment.get(PASSWORD_VARIABLE));
     let key = ("files.key_file", settings.files.key_file.as_deref());
     settings.files_key = reading.secret(key, sources.environment.get(KEY_VARIABLE));
+    let key = ("export.key_file", settings.export.key_file.as_deref());
+    settings.export_key = reading.secret(key, sources.environment.get(EXPORT_KEY_VARIABLE));
     if settings.node.role == Role::Edge {
         reading.forbidden(&sources.environment);
     }
@@ -212,6 +218,11 @@ impl Reading {
                 ("store.cassandra.password", _) => format!(
                     "secrets do not belong in this file: set store.cassandra.password_file or {PASSWORD_VARIABLE}"
                 ),
+                ("export.key", _) => {
+                    format!(
+                        "secrets do not belong in this file: set export.key_file or {EXPORT_KEY_VARIABLE}"
+                    )
+                }
                 ("files.key", _) => {
                     format!("secrets do not belong in this file: set files.key_file or {KEY_VARIABLE}")
                 }
@@ -292,7 +303,7 @@ impl Reading {
         let (create, files) = (self.section("create"), self.section("files"));
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
         let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
-        let search = self.section("search");
+        let (search, export) = (self.section("search"), self.section("export"));
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -308,6 +319,8 @@ impl Reading {
             secrets: secrets?,
             messaging: messaging?,
             search: search?,
+            export: export?,
+            export_key: None,
             files_key: None,
             secret: None,
             edge_secret: None,
@@ -355,7 +368,7 @@ fn siblings(key: &str) -> String {
         .collect();
     if near.is_empty() {
         return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets, messaging, \
-                search"
+                search, export"
             .to_owned();
     }
     near.join(", ")

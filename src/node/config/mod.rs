@@ -4,6 +4,7 @@
 mod addresses;
 mod cassandra;
 mod environment;
+mod export;
 mod files;
 mod finding;
 mod keys;
@@ -24,6 +25,7 @@ use serde::{Deserialize, Serialize};
 pub use addresses::{AddressList, Networks, Origins};
 pub use cassandra::Cassandra;
 pub use environment::{OTHERS, UnknownVariable, unknown_variables};
+pub use export::{Export, ExportAt};
 pub use files::{Files, FilesAt};
 pub use finding::{Finding, Findings, Lines, Origin};
 pub use keys::{KEYS, Key, table};
@@ -63,7 +65,13 @@ pub struct Settings {
     /// This node's search index.
     #[serde(default)]
     pub search: Search,
-    /// The key of their bucket, from `files.key_file` or `HOLDFAST_FILES__KEY`. Never printed.
+    /// The location of the nightly export.
+    #[serde(default)]
+    pub export: Export,
+    /// The key of its bucket, from `export.key_file` or `HOLDFAST_EXPORT__KEY`. Never printed.
+    #[serde(skip)]
+    pub export_key: Option<SecretString>,
+    /// The key of the file bucket, from `files.key_file` or `HOLDFAST_FILES__KEY`. Never printed.
     #[serde(skip)]
     pub files_key: Option<SecretString>,
     /// The cluster's secret, from `cluster.secret_file` or `HOLDFAST_CLUSTER__SECRET`. Never printed.

@@ -377,3 +377,22 @@ fn the_search_index_is_on_and_in_the_store_directory_by_default() {
     assert!(found.iter().any(|line| line.contains("search.max_age: 6m is out of range")), "{found:?}");
     assert!(found.iter().any(|line| line.contains("search.directory: is empty")), "{found:?}");
 }
+
+#[test]
+fn the_export_needs_a_location_of_its_own() {
+    let given = |text| load_given(&Given { text, environment: &[], flags: &[] }).expect("it is valid");
+    assert_eq!(given("").export_at(), None);
+    let bucket = given("files.url = \"s3://files\"\nexport.url = \"s3://analytics/chat/\"\n");
+    assert_eq!(bucket.export_at(), Some(super::ExportAt::Bucket { name: "analytics", prefix: "chat" }));
+    for (text, expected) in [
+        ("files.url = \"s3://files\"\nexport.url = \"s3://files/export\"", "overlaps with files.url"),
+        ("files.url = \"/shared\"\nexport.url = \"file:///shared/export\"", "overlaps with files.url"),
+        ("store.directory = \"/data\"\nexport.url = \"/data/search/x\"", "overlaps with the search index"),
+        ("export.url = \"s3://\"", "has no bucket name"),
+        ("export.url = \"ftp://host/path\"", "has an unsupported scheme"),
+        ("export.url = \"off\"", "must be a directory or a bucket"),
+    ] {
+        let found = wrong(text);
+        assert!(found.iter().any(|line| line.contains(&format!("export.url: {expected}"))), "{found:?}");
+    }
+}

@@ -6,7 +6,7 @@ use secrecy::ExposeSecret;
 use tracing_subscriber::EnvFilter;
 
 use super::addresses::is_host_port;
-use super::{Found, ListenerConfig, Role, Settings, StoreKind, cassandra, files, role, search};
+use super::{Found, ListenerConfig, Role, Settings, StoreKind, cassandra, export, files, role, search};
 
 /// A key and its error message.
 pub(super) type Problem = (&'static str, String);
@@ -24,6 +24,7 @@ pub fn check(settings: &Settings) -> Vec<Problem> {
         cassandra::check(settings, &mut problems);
         files::check(settings, &mut problems);
         search::check(settings, &mut problems);
+        export::check(settings, &mut problems);
     }
     check_cluster(settings, &mut problems);
     role::check(settings, &mut problems);

@@ -86,7 +86,7 @@ METRICS = CONVERSATION_METRICS | {
     "concurrency": quotient("engagement_ms", "busy_ms"),
 }
 
-# The start of the local interval that contains `at`, in seconds since 1970. The session has the report's zone.
+# The start of the local interval that contains `at`, in seconds since 1970.
 STARTS = {
     "day": 'epoch("at"::DATE::TIMESTAMPTZ)::BIGINT',
     "hour": 'epoch_ms("at") // 1000 - minute("at") * 60 - second("at")',
@@ -169,7 +169,8 @@ def compare_report(api, database, query):
 def compare_labels(api, database, period):
     report = json.loads(api.get("/v1/statistics", period | {"metrics": "dispositions"}))
     expected = database.execute(
-        "SELECT entry.key, sum(entry.value) FROM (SELECT unnest(map_entries(dispositions::JSON::MAP(VARCHAR, BIGINT))) "
+        "SELECT entry.key, sum(entry.value) "
+        "FROM (SELECT unnest(map_entries(dispositions::JSON::MAP(VARCHAR, BIGINT))) "
         "AS entry FROM intervals WHERE start::DATE BETWEEN ?::DATE AND ?::DATE) GROUP BY ALL",
         [period["from"], period["to"]],
     )
@@ -195,7 +196,8 @@ def compare_files(api, database, period, folder):
             f"nullif(array_to_string({name}, ' '), '')" if name in lists else f'"{name}"' for name in types
         )
         typed = f"SELECT {', '.join(joined)} FROM local"
-        text = f"FROM read_csv('{folder}/local.csv', header = true, columns = {types | dict.fromkeys(lists, 'VARCHAR')})"
+        csv_types = types | dict.fromkeys(lists, "VARCHAR")
+        text = f"FROM read_csv('{folder}/local.csv', header = true, columns = {csv_types})"
         for one, other in ((typed, text), (text, typed)):
             assert not database.execute(f"({one}) EXCEPT ALL ({other})").fetchone(), (
                 f"{dataset}: CSV and Parquet differ"

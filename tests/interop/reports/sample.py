@@ -1,4 +1,4 @@
-"""Compares reports of generated history around both changes of daylight saving time, and the nightly export."""
+"""Compares reports of sample data around both changes of daylight saving time, and the nightly export."""
 
 import contextlib
 import json

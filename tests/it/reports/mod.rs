@@ -1,5 +1,6 @@
 //! Reports, exports and search through the staff API.
 
+mod export;
 mod figures;
 mod record;
 mod search;

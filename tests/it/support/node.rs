@@ -23,6 +23,8 @@ pub fn center() -> String {
     )
 }
 
+const SAMPLE_DATA: &str = "--sample-data";
+
 /// How a node is started.
 pub struct Plan {
     directory: tempfile::TempDir,
@@ -51,6 +53,14 @@ impl Plan {
         std::fs::create_dir(self.data()).expect("a directory");
         let tar = Command::new("tar").args(["-xzf", archive, "-C"]).arg(self.data()).status();
         assert!(tar.expect("tar runs").success());
+        self
+    }
+
+    /// With generated history and its configuration, instead of the contact center of the tests.
+    pub fn sample(mut self, conversations: u32, days: u32) -> Self {
+        self.flags.push(SAMPLE_DATA.to_owned());
+        self.flags
+            .extend([format!("--sample-conversations={conversations}"), format!("--sample-days={days}")]);
         self
     }
 
@@ -146,7 +156,10 @@ impl Node {
         let scratch = self.plan.directory.path();
         let log = File::options().create(true).append(true).open(scratch.join("log")).expect("a log");
         let mut command = holdfast();
-        command.arg("serve").arg("--data").arg(self.data()).arg("--center").arg(scratch.join("center.toml"));
+        command.arg("serve").arg("--data").arg(self.data());
+        if !self.plan.flags.iter().any(|flag| flag == SAMPLE_DATA) {
+            command.arg("--center").arg(scratch.join("center.toml"));
+        }
         let before = self.addresses.as_ref();
         let at = |door: fn(&Addresses) -> &str| {
             before.map_or("127.0.0.1:0", |found| door(found).trim_start_matches("http://")).to_owned()

@@ -67,7 +67,7 @@ async fn list_metrics(router: StaffBackend, caller: Staff) -> Result<Response, P
     let (center, rows) = (router.center(), router.journals().rows());
     params::restricted_agent(&caller)?;
     require_level(&center)?;
-    let sample = super::has_sample_data(&*rows).await.map_err(unavailable)?;
+    let sample = holdfast_sample::is_present(&*rows).await.map_err(unavailable)?;
     let catalog = MetricCatalog {
         zone: center.report_zone(),
         sample,

@@ -2,6 +2,7 @@
 
 mod catalog;
 mod conversations;
+mod export;
 pub(super) mod limiter;
 mod params;
 mod record;
@@ -22,19 +23,28 @@ use crate::store::rows::ReadError;
 const CONCURRENT_REPORTS: usize = 4;
 
 pub(super) fn routes() -> Routes {
-    report::routes().merge(catalog::routes()).merge(conversations::routes()).merge(record::routes())
+    report::routes()
+        .merge(catalog::routes())
+        .merge(conversations::routes())
+        .merge(record::routes())
+        .merge(export::routes())
 }
 
 /// What the report routes of one node share.
 #[derive(Debug)]
 pub struct Reporting {
     reports: Limiter,
+    exports: Limiter,
     pub(in crate::edge) today: TodayCache,
 }
 
 impl Default for Reporting {
     fn default() -> Self {
-        Self { reports: Limiter::new(CONCURRENT_REPORTS), today: TodayCache::default() }
+        Self {
+            reports: Limiter::new(CONCURRENT_REPORTS),
+            exports: Limiter::new(export::CONCURRENT_EXPORTS),
+            today: TodayCache::default(),
+        }
     }
 }
 
@@ -70,10 +80,4 @@ fn query_problem(error: QueryError) -> Problem {
         QueryError::TooManyRollups | QueryError::TooManyIntervalRows => "to",
     };
     Problem::field(Code::MalformedQuery, field, error.to_string())
-}
-
-/// Whether the store holds sample data.
-async fn has_sample_data(rows: &dyn crate::store::rows::Rows) -> Result<bool, ReadError> {
-    let (table, partition) = (crate::store::rows::Table::Config, bytes::Bytes::from_static(b"sample"));
-    Ok(!crate::store::reading::partition(rows, table, partition, bytes::Bytes::new()).await?.is_empty())
 }

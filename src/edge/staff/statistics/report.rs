@@ -180,7 +180,7 @@ async fn report(
     let permit = shared.reporting.reports.admit(&*shared.runtime).await?;
     // The status is read first, so that the rows are at least as current as it claims.
     let status = progress::status(&*rows).await.map_err(unavailable)?;
-    let is_sample = super::has_sample_data(&*rows).await.map_err(unavailable)?;
+    let is_sample = holdfast_sample::is_present(&*rows).await.map_err(unavailable)?;
     let report = query::report(&*rows, &selection, &period, step).await.map_err(query_problem)?;
     report.check_size(&columns).map_err(query_problem)?;
 

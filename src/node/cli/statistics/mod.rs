@@ -1,5 +1,6 @@
 //! `holdfast statistics`: commands for the figures behind the reports of a running node.
 
+mod export;
 mod maintenance;
 
 use clap::Subcommand;
@@ -19,6 +20,9 @@ pub enum Command {
     /// Recompute the statistics of some days from the journals.
     #[command(after_help = maintenance::REBUILD_HELP)]
     Rebuild(maintenance::Options),
+    /// Download a dataset as CSV or Parquet.
+    #[command(after_help = export::HELP)]
+    Export(Box<export::Options>),
 }
 
 /// Runs a subcommand of `statistics`.
@@ -27,5 +31,6 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
         Command::Status(node) => block_on(maintenance::status(node)),
         Command::Check(options) => block_on(maintenance::check(options)),
         Command::Rebuild(options) => block_on(maintenance::rebuild(options)),
+        Command::Export(options) => block_on(export::run(options)),
     }
 }

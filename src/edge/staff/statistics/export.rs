@@ -1,0 +1,175 @@
+//! `GET /v1/statistics/export`: one dataset for a period, streamed as CSV or Parquet.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::Body;
+use axum::response::Response;
+use futures_util::stream;
+use holdfast_reports::table::{Format, TableWriter};
+use holdfast_statistics::export::{Dataset, DatasetReader, ExportError};
+use holdfast_statistics::query::QueryError;
+use tokio::sync::{OwnedSemaphorePermit, mpsc};
+
+use super::{params, query_problem, require_level, unavailable};
+use crate::center::StaffRole;
+use crate::edge::auth::Staff;
+use crate::edge::http::Params;
+use crate::edge::http::layers::StreamError;
+use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::json::errors::{Code, Problem};
+use crate::runtime::Runtime;
+
+/// Exports that one node streams at the same time.
+pub(super) const CONCURRENT_EXPORTS: usize = 2;
+/// An export is aborted if the client takes longer than this for one piece.
+const STALLED_AFTER: Duration = Duration::from_secs(60);
+const PIECE_BYTES: usize = 64 << 10;
+/// The word for an export in the audit log.
+const AUDITED: &str = "statistics_export";
+
+/// Bytes of the file, or `None` at its end.
+type Chunk = Option<Vec<u8>>;
+
+pub(super) fn routes() -> Routes {
+    handlers![export]
+}
+
+/// Export a dataset
+///
+/// For supervisors, and limited to their units or to those in `unit`. `dataset` is `intervals`, `conversations`,
+/// `participants` or `chat_session_fact`. `from`, `to` and `zone` work as in a report. `format` is `csv` (the
+/// default) or `parquet`, and `separator` and `bom` work as in the list of records.
+///
+/// The response is streamed. If the export fails midway, the connection is closed before the end of the body.
+#[utoipa::path(get, path = "/v1/statistics/export", tag = "statistics", operation_id = "export_statistics",
+    params(("dataset" = String, Query), ("from" = String, Query), ("to" = String, Query),
+        ("zone" = Option<String>, Query), ("unit" = Option<String>, Query), ("format" = Option<String>, Query),
+        ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
+    responses((status = 200, content((String = "text/csv"), (Binary = "application/vnd.apache.parquet")))))]
+async fn export(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    params: Params,
+) -> Result<Response, Problem> {
+    let is_supervisor = caller.is(StaffRole::Supervisor);
+    let units = if is_supervisor { params::units(&caller, &params) } else { Err(Code::NotAllowed.into()) };
+    let units = units.inspect_err(|_| shared.audit(caller.name(), AUDITED, String::new(), false))?;
+    let center = router.center();
+    require_level(&center)?;
+    let (dataset, period) = (dataset(&params)?, params::period(&center, &params)?);
+    let csv = params::csv_format(&params)?;
+    let format = params.choice("format", &[("csv", csv), ("parquet", Format::Parquet)])?.unwrap_or(csv);
+
+    let permit = shared.reporting.exports.admit(&*shared.runtime).await?;
+    let (zone, listed) = (period.zone(), units.iter().map(String::as_str).collect::<Vec<_>>().join(","));
+    let (from, to) = (zone.format(period.start()), zone.format(period.end()));
+    shared.audit(caller.name(), AUDITED, format!("{} {from}/{to} {listed}", dataset.name()), true);
+    let name = format!("{}-{}", dataset.name(), zone.date(period.start()));
+    let writer = TableWriter::new(dataset.columns(), format).map_err(|error| problem(error.into()))?;
+    let reader = DatasetReader::new(router.journals().rows(), dataset, period, Some(units));
+    let mut download = Download { reader, writer, runtime: shared.runtime.clone(), _permit: permit };
+    // The first read precedes the headers, so that an unavailable store is an ordinary error.
+    download.read().await.map_err(problem)?;
+    let (sender, receiver) = mpsc::channel(1);
+    shared.runtime.spawn(Box::pin(async move {
+        if let Err(error) = download.send(sender).await {
+            tracing::warn!(error = %error, "an export failed midway, and its response is aborted");
+        }
+    }));
+    Ok(params::attachment(&name, format, body(receiver)))
+}
+
+/// The body ends with an error unless the sender marks its end with `None`.
+fn body(receiver: mpsc::Receiver<Chunk>) -> Body {
+    Body::from_stream(stream::try_unfold(receiver, |mut receiver| async move {
+        let chunk = receiver.recv().await.ok_or_else(|| StreamError::from("the export is incomplete"))?;
+        Ok::<_, StreamError>(chunk.map(|chunk| (chunk, receiver)))
+    }))
+}
+
+fn dataset(params: &Params) -> Result<Dataset, Problem> {
+    params.choice("dataset", &Dataset::ALL.map(|dataset| (dataset.name(), dataset)))?.ok_or_else(|| {
+        let names = Dataset::ALL.map(Dataset::name).join(", ");
+        params::malformed("dataset", format!("`dataset` is required: one of {names}"))
+    })
+}
+
+fn problem(error: ExportError) -> Problem {
+    match error {
+        ExportError::Read(error) => unavailable(error),
+        ExportError::Damaged(error) => query_problem(QueryError::Damaged(error)),
+        error => {
+            tracing::error!(error = %error, "cannot export statistics");
+            Code::Internal.into()
+        }
+    }
+}
+
+/// An export in progress. It runs in a task of its own, so that a client that stops reading loses its turn.
+struct Download {
+    reader: DatasetReader,
+    writer: TableWriter,
+    runtime: Arc<dyn Runtime>,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl Download {
+    /// Passes the next rows to the writer. Returns `false` at the end.
+    async fn read(&mut self) -> Result<bool, ExportError> {
+        let Some(rows) = self.reader.next_rows().await? else { return Ok(false) };
+        rows.into_iter().try_for_each(|row| self.writer.push(row))?;
+        Ok(true)
+    }
+
+    async fn send(mut self, sender: mpsc::Sender<Chunk>) -> Result<(), ExportError> {
+        let runtime = self.runtime.clone();
+        while self.read().await? {
+            if sender.is_closed() || !pass(&sender, &self.writer.take()?, &*runtime).await {
+                return Ok(());
+            }
+        }
+        if pass(&sender, &self.writer.finish()?, &*runtime).await {
+            offer(&sender, None, &*runtime).await;
+        }
+        Ok(())
+    }
+}
+
+/// Sends bytes in pieces, so that the time limit does not depend on the size of a row group.
+async fn pass(sender: &mpsc::Sender<Chunk>, bytes: &[u8], runtime: &dyn Runtime) -> bool {
+    for piece in bytes.chunks(PIECE_BYTES) {
+        if !offer(sender, Some(piece.to_vec()), runtime).await {
+            return false;
+        }
+    }
+    true
+}
+
+/// Whether the client took the chunk in time.
+async fn offer(sender: &mpsc::Sender<Chunk>, chunk: Chunk, runtime: &dyn Runtime) -> bool {
+    tokio::select! {
+        biased;
+        sent = sender.send(chunk) => sent.is_ok(),
+        () = runtime.sleep(STALLED_AFTER) => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_body_without_its_end_mark_is_an_error() {
+        for is_marked in [true, false] {
+            let (sender, receiver) = mpsc::channel(2);
+            sender.send(Some(b"rows".to_vec())).await.unwrap();
+            if is_marked {
+                sender.send(None).await.unwrap();
+            }
+            drop(sender);
+            assert_eq!(axum::body::to_bytes(body(receiver), 100).await.is_ok(), is_marked);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Registers the nightly export, with a directory or bucket as its location.
+
+use std::sync::Arc;
+
+use anyhow::Context as _;
+use holdfast_statistics::export::{Location, NightlyExport};
+use object_store::path::Path as Key;
+use object_store::{ObjectStore, ObjectStoreExt as _};
+
+use crate::files::backend::{Bucket, open_bucket, open_directory};
+use crate::node::config::{ExportAt, Settings};
+use crate::shard::api::{StaffRouter, Wait};
+
+/// A directory that cannot be used stops the node's start. A bucket is first contacted by the export.
+pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Result<()> {
+    let export = &settings.export;
+    let location = match settings.export_at() {
+        None => return Ok(()),
+        Some(ExportAt::Directory(path)) => {
+            let cannot = || format!("cannot write the nightly export to {} (export.url)", path.display());
+            // Analysts read it, so unlike the directory of customers' files it gets the default permissions.
+            std::fs::create_dir_all(path).with_context(cannot)?;
+            let (store, path) = open_directory(path).with_context(cannot)?;
+            ObjectLocation { store, prefix: String::new(), name: path.display().to_string() }
+        }
+        Some(ExportAt::Bucket { name, prefix }) => {
+            let (endpoint, region, key) =
+                (export.endpoint.clone(), export.region.clone(), settings.export_bucket_key());
+            let store = open_bucket(&Bucket { name: name.to_owned(), endpoint, region, key });
+            let store = store.context("cannot use the export bucket (export.url)")?;
+            ObjectLocation { store, prefix: prefix.to_owned(), name: format!("s3://{name}/{prefix}") }
+        }
+    };
+    router.maintain(Arc::new(NightlyExport::new(router.journals(), Arc::new(location))));
+    Ok(())
+}
+
+struct ObjectLocation {
+    store: Arc<dyn ObjectStore>,
+    prefix: String,
+    name: String,
+}
+
+impl ObjectLocation {
+    fn object(&self, path: &str) -> (Arc<dyn ObjectStore>, Key) {
+        (self.store.clone(), Key::from(format!("{}/{path}", self.prefix)))
+    }
+}
+
+impl Location for ObjectLocation {
+    fn name(&self) -> &str {
+        &self.name
+    }
+
+    fn put(&self, path: &str, content: Vec<u8>) -> Wait<Result<(), String>> {
+        let (store, key) = self.object(path);
+        Box::pin(
+            async move { store.put(&key, content.into()).await.map(drop).map_err(|error| error.to_string()) },
+        )
+    }
+
+    fn list(&self, folder: &str) -> Wait<Result<Vec<String>, String>> {
+        let (store, key) = self.object(folder);
+        Box::pin(async move {
+            let listed = store.list_with_delimiter(Some(&key)).await.map_err(|error| error.to_string())?;
+            Ok(listed
+                .objects
+                .iter()
+                .filter_map(|object| object.location.filename().map(str::to_owned))
+                .collect())
+        })
+    }
+
+    fn delete(&self, path: &str) -> Wait<Result<(), String>> {
+        let (store, key) = self.object(path);
+        Box::pin(async move {
+            match store.delete(&key).await {
+                Ok(()) | Err(object_store::Error::NotFound { .. }) => Ok(()),
+                Err(error) => Err(error.to_string()),
+            }
+        })
+    }
+}

@@ -1,0 +1,43 @@
+//! Fills an empty store with generated history, before any background task reads it.
+
+use anyhow::{Context as _, ensure};
+use holdfast_sample::{Plan, Progress};
+
+use crate::node::cli::demo::SampleOptions;
+use crate::node::cli::routing::progress;
+use crate::runtime::Runtime;
+use crate::shard::api::StaffRouter;
+
+/// Returns the configuration that fits the history, or `None` if the store is not empty.
+pub(super) async fn fill(
+    options: &SampleOptions,
+    router: &dyn StaffRouter,
+    runtime: &dyn Runtime,
+) -> anyhow::Result<Option<String>> {
+    let end = options.sample_end.unwrap_or_else(|| runtime.now());
+    ensure!(end <= runtime.now(), "--sample-end must not be in the future");
+    let plan = Plan::new(options.sample_conversations, options.sample_days, end)?;
+    let rows = router.journals().rows();
+    // Nothing can be stored before the first configuration.
+    if router.center().version > 0 {
+        if !holdfast_sample::is_present(&*rows).await? {
+            tracing::warn!(
+                "--sample-data is ignored because the store is not empty; start with an empty store"
+            );
+        }
+        return Ok(None);
+    }
+    tracing::info!("generating sample data");
+    let (bar, mut tenths) = (progress(Some(0), "sample conversations"), 0);
+    let report = |Progress { stored, total }| {
+        bar.set_length(total);
+        bar.set_position(stored);
+        // A terminal shows the bar instead.
+        if stored * 10 / total > tenths && bar.is_hidden() {
+            tenths = stored * 10 / total;
+            tracing::info!(count = stored, "sample conversations are stored");
+        }
+    };
+    let filled = holdfast_sample::fill(&*rows, runtime, &router.secret(), plan, report).await;
+    Ok(Some(filled.context("cannot generate the sample data")?.center))
+}

@@ -1,0 +1,101 @@
+//! Where the nightly export is written.
+
+use std::path::{Path, PathBuf};
+
+use secrecy::SecretString;
+use serde::{Deserialize, Serialize};
+
+use super::files::{check_bucket, split_key};
+use super::validate::Problem;
+use super::{Files, FilesAt, Settings};
+
+/// The location of the nightly export.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Export {
+    /// A directory or `s3://BUCKET/PREFIX`. Without it there is no nightly export.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub url: Option<String>,
+    /// The server of a bucket that is not Amazon's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub endpoint: Option<String>,
+    /// The bucket's region.
+    pub region: String,
+    /// The file with the access key id and the secret key.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key_file: Option<PathBuf>,
+}
+
+impl Default for Export {
+    fn default() -> Self {
+        Self { url: None, endpoint: None, region: Files::default().region, key_file: None }
+    }
+}
+
+/// The parsed `export.url`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExportAt<'a> {
+    Directory(&'a Path),
+    /// The prefix may be empty.
+    Bucket {
+        name: &'a str,
+        prefix: &'a str,
+    },
+}
+
+impl Settings {
+    /// The location of the nightly export, if there is one.
+    #[must_use]
+    pub fn export_at(&self) -> Option<ExportAt<'_>> {
+        let url = self.export.url.as_deref().map(str::trim).filter(|url| !url.is_empty())?;
+        Some(match url.strip_prefix("s3://") {
+            Some(rest) => {
+                let (name, prefix) = rest.split_once('/').unwrap_or((rest, ""));
+                ExportAt::Bucket { name, prefix: prefix.trim_matches('/') }
+            }
+            None => ExportAt::Directory(Path::new(url.strip_prefix("file://").unwrap_or(url))),
+        })
+    }
+
+    /// The access key id and the secret key of the export's bucket.
+    #[must_use]
+    pub fn export_bucket_key(&self) -> Option<(String, SecretString)> {
+        split_key(self.export_key.as_ref()?)
+    }
+}
+
+pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
+    let key = settings.export_key.as_ref();
+    check_bucket(
+        ("export.endpoint", settings.export.endpoint.as_deref()),
+        ("export.key_file", key),
+        problems,
+    );
+    let Some(location) = settings.export_at() else { return };
+    let shared = "overlaps with files.url, which holds customers' files: choose a location of its own";
+    let message = match (location, settings.files_at()) {
+        (ExportAt::Bucket { name: "", .. }, _) => "has no bucket name: write s3://NAME or s3://NAME/PREFIX",
+        (ExportAt::Bucket { name, .. }, FilesAt::Bucket(files))
+            if name == files && settings.export.endpoint == settings.files.endpoint =>
+        {
+            shared
+        }
+        (ExportAt::Directory(path), _) if path.to_string_lossy().contains("://") => {
+            "has an unsupported scheme"
+        }
+        (ExportAt::Directory(path), _) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
+            "must be a directory or a bucket; to turn the export off, leave it empty"
+        }
+        (ExportAt::Directory(path), FilesAt::Directory(files)) if overlap(path, &files) => shared,
+        (ExportAt::Directory(path), _) if overlap(path, &settings.search_directory()) => {
+            "overlaps with the search index, which a rebuild empties: choose a directory of its own"
+        }
+        _ => return,
+    };
+    problems.push(("export.url", message.to_owned()));
+}
+
+/// Whether one directory is or contains the other.
+fn overlap(one: &Path, other: &Path) -> bool {
+    let [one, other] = [one, other].map(|path| std::path::absolute(path).unwrap_or_else(|_| path.to_owned()));
+    one.starts_with(&other) || other.starts_with(&one)
+}
