@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use holdfast_core::center::flow::steps::{Step, StepAction};
+use holdfast_core::center::flow::steps::{Ask, Step, StepAction};
 use holdfast_core::center::{Center, Hours, Queue, Service, Survey};
 use holdfast_core::types::{AgentId, Time};
 
@@ -92,6 +92,11 @@ impl<'a> Settings<'a> {
     pub fn queue_of_step(&self, step: (&str, &str)) -> Option<&'a str> {
         let StepAction::Queue(action) = &self.step(step)?.verb else { return None };
         Some(&action.queue)
+    }
+
+    pub fn question_of_step(&self, step: (&str, &str)) -> Option<&'a Ask> {
+        let StepAction::Ask(ask) = &self.step(step)?.verb else { return None };
+        Some(ask)
     }
 
     pub fn queue_of_service(&self) -> Option<&'a str> {

@@ -170,7 +170,7 @@ impl<'a> Tracker<'a> {
                 self.parties.next_bot = entered.bot.as_deref();
                 self.outcomes.was_asked |= is_question && self.closed.is_none();
             }
-            StepState::Done(_) if is_question => self.exchange.mark_answered(),
+            StepState::Done(result) if is_question => self.on_question_ended(result),
             StepState::Done(result) => {
                 let Some(step) = self.step else { return };
                 self.count_bot_result(Some(self.settings.result_label(step, result)));

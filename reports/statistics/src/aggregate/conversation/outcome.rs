@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_core::center::Survey;
+use holdfast_core::center::flow::steps::ANSWERED;
 use holdfast_core::session::event::{Actor, CloseWhy, DeadlineKind, ReplyDeadlineMissed};
 use holdfast_core::types::Time;
 use holdfast_reports::{Dimensions, Measure, Quarter, Vector};
@@ -25,7 +26,7 @@ pub(super) struct Outcomes<'a> {
     /// Whether work was queued after the close.
     pub has_follow_up: bool,
     /// The last value under the survey's key that staff did not write.
-    answer: Option<&'a str>,
+    answer: Option<String>,
     missed_deadlines: BTreeSet<&'static str>,
     parked_since: Option<Time>,
     /// The last queue before the close.
@@ -34,11 +35,22 @@ pub(super) struct Outcomes<'a> {
 
 impl<'a> Tracker<'a> {
     /// Initial userdata is never an answer, because it precedes the conversation.
-    pub(super) fn on_data(&mut self, by: &Actor, set: &'a BTreeMap<String, String>, removed: &[String]) {
+    pub(super) fn on_data(&mut self, by: &Actor, set: &BTreeMap<String, String>, removed: &[String]) {
         let key = &self.settings.survey().key;
         let value = set.get(key);
         if (value.is_some() || removed.contains(key)) && !self.sender(by).is_human_staff() {
-            self.outcomes.answer = value.map(String::as_str);
+            self.outcomes.answer = value.cloned();
+        }
+    }
+
+    /// An answer that equals the saved value causes no `Data` event, so it is read from the state.
+    pub(super) fn on_question_ended(&mut self, result: &str) {
+        self.exchange.mark_answered();
+        let key = &self.settings.survey().key;
+        let Some(ask) = self.step.and_then(|step| self.settings.question_of_step(step)) else { return };
+        let is_answered = result == ANSWERED || ask.choices.iter().any(|choice| choice == result);
+        if is_answered && ask.save.as_ref() == Some(key) {
+            self.outcomes.answer = self.session.data().get(key).cloned();
         }
     }
 
@@ -135,7 +147,8 @@ impl<'a> Tracker<'a> {
     pub(super) fn finish(mut self) -> Tracked {
         self.count_open_entry(None);
         let (init, scores) = (self.init, &self.settings.survey().scores);
-        let score = self.outcomes.answer.and_then(|answer| scores.iter().position(|it| it == answer.trim()));
+        let score =
+            self.outcomes.answer.as_ref().and_then(|answer| scores.iter().position(|it| it == answer.trim()));
         let disposition = self.outcomes.disposition.map(|code| self.settings.disposition_label(code));
         let closed = self.closed.map(|(at, why)| Closure { at, why, outcome: self.outcome(why) });
         let queue = if closed.is_some() { self.outcomes.queue } else { self.queue };

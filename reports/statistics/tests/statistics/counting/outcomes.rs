@@ -82,6 +82,13 @@ fn ratings_by_staff_or_from_before_the_conversation_are_ignored() {
 }
 
 #[test]
+fn a_customers_answer_counts_even_if_staff_saved_the_same_value() {
+    let script = format!("{ANSWERED}; 15 eve rates 5; 20 eve concludes");
+    play(SURVEY, &format!("{script}; 30 customer says 5")).expect("survey_scores.5=1");
+    play(SURVEY, &format!("{script}; 4000")).expect("survey_answers=0");
+}
+
+#[test]
 fn scores_count_by_value_or_else_by_position() {
     let rated = |survey: &str, score: &str| {
         play(
