@@ -14,14 +14,14 @@ const DIGITS: RangeInclusive<usize> = 7..=18;
 /// The most characters between two digits, as in `) - `.
 const GAP: usize = 4;
 
-pub struct Number {
+pub(crate) struct Number {
     /// Its bytes in the text.
     pub source: Range<usize>,
     pub terms: Vec<String>,
 }
 
 /// The phone numbers in a text, in order.
-pub fn numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
+pub(crate) fn numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
     let (mut found, mut from) = (Vec::new(), 0);
     while let Some(offset) = text[from..].find(|c| digit(c).is_some()) {
         let before = &text[from..from + offset];

@@ -87,7 +87,7 @@ impl std::fmt::Debug for Query {
 }
 
 impl Term {
-    pub fn matches(&self, token: &str) -> bool {
+    pub(crate) fn matches(&self, token: &str) -> bool {
         if self.is_prefix { token.starts_with(&self.text) } else { token == self.text }
     }
 }

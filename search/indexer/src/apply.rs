@@ -81,7 +81,7 @@ impl Job {
         Self::new(change.subject.clone(), Some(change))
     }
 
-    pub fn listed(listed: Listed) -> Option<Self> {
+    pub(crate) fn listed(listed: Listed) -> Option<Self> {
         Self::new(listed.subject, None)
     }
 
@@ -116,7 +116,7 @@ impl Job {
 }
 
 impl Applier {
-    pub fn new(source: Arc<dyn JournalSource>, secret: &[u8; 32]) -> Self {
+    pub(crate) fn new(source: Arc<dyn JournalSource>, secret: &[u8; 32]) -> Self {
         Self { source, hasher: Hasher::new(secret), writer: Arc::default() }
     }
 

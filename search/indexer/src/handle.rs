@@ -98,6 +98,7 @@ impl Indexer {
         Self { shared, runtime, stop }
     }
 
+    /// The state as of the last commit.
     #[must_use]
     pub fn status(&self) -> Status {
         match &*self.shared.published.lock() {

@@ -10,7 +10,7 @@ const DAY: u64 = 86_400_000;
 const NIGHT: u64 = 3 * 3_600_000;
 
 #[derive(Clone, Debug)]
-pub struct Progress {
+pub(crate) struct Progress {
     pub cursor: FeedCursor,
     /// Nothing before this time is indexed.
     pub oldest: Time,
@@ -73,7 +73,7 @@ impl Progress {
         })
     }
 
-    pub fn encode(&self) -> serde_json::Result<String> {
+    pub(crate) fn encode(&self) -> serde_json::Result<String> {
         serde_json::to_string(&Stored {
             cursor: self.cursor.to_bytes(),
             oldest: self.oldest.0,
@@ -87,7 +87,7 @@ impl Progress {
         })
     }
 
-    pub fn is_rebuilding(&self) -> bool {
+    pub(crate) fn is_rebuilding(&self) -> bool {
         !(self.conversations.is_finished() && self.items.is_finished())
     }
 

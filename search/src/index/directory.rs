@@ -46,7 +46,7 @@ pub fn lock(directory: &Path) -> Result<File, IndexError> {
     }
 }
 
-pub fn has_index(directory: &Path) -> bool {
+pub(crate) fn has_index(directory: &Path) -> bool {
     directory.join(META_FILE).exists()
 }
 

@@ -3,45 +3,45 @@
 use tantivy::DocId;
 
 #[derive(Clone)]
-pub struct Docs {
+pub(crate) struct Docs {
     words: Vec<u64>,
 }
 
 impl Docs {
     /// The documents from 0 to `count`, exclusive.
-    pub fn all(count: DocId) -> Self {
+    pub(crate) fn all(count: DocId) -> Self {
         let mut words = vec![u64::MAX; count as usize / 64];
         words.push((1 << (count % 64)) - 1);
         Self { words }
     }
 
     /// An empty set for the same segment.
-    pub fn cleared(&self) -> Self {
+    pub(crate) fn cleared(&self) -> Self {
         Self { words: vec![0; self.words.len()] }
     }
 
-    pub fn insert(&mut self, doc: DocId) {
+    pub(crate) fn insert(&mut self, doc: DocId) {
         self.words[doc as usize / 64] |= 1 << (doc % 64);
     }
 
-    pub fn contains(&self, doc: DocId) -> bool {
+    pub(crate) fn contains(&self, doc: DocId) -> bool {
         self.words[doc as usize / 64] & (1 << (doc % 64)) != 0
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.words.iter().all(|word| *word == 0)
     }
 
-    pub fn intersect(&mut self, other: &Self) {
+    pub(crate) fn intersect(&mut self, other: &Self) {
         self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= other);
     }
 
-    pub fn unite(&mut self, other: &Self) {
+    pub(crate) fn unite(&mut self, other: &Self) {
         self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word |= other);
     }
 
     /// The documents in ascending order.
-    pub fn iter(&self) -> impl Iterator<Item = DocId> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = DocId> {
         self.words.iter().zip((0..).step_by(64)).flat_map(|(word, first): (&u64, DocId)| {
             let nonzero = |rest: u64| (rest != 0).then_some(rest);
             std::iter::successors(nonzero(*word), move |rest| nonzero(rest & (rest - 1)))

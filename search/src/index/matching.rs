@@ -15,7 +15,7 @@ use crate::Request;
 use crate::query::{Clause, Phrase, Term};
 
 /// The matching documents, including deleted ones.
-pub fn matching(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
+pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
     let exact = segment.inverted_index(EXACT)?;
     let mut docs = Docs::all(segment.max_doc());
     for filter in &request.filters {

@@ -10,35 +10,35 @@ use crate::phone::{self, PhoneTerms};
 use crate::tokens::Tokens;
 
 /// Raise it with any change to the fields, the terms or the tokenizer. Each node then rebuilds its index.
-pub const FORMAT: u32 = 1;
+pub(crate) const FORMAT: u32 = 1;
 
-pub const TOKENIZER: &str = "holdfast";
+pub(crate) const TOKENIZER: &str = "holdfast";
 
 // Fields are numbered in the order in which `schema` adds them.
 const TEXT: Field = Field::from_field_id(0);
 const RESTRICTED_TEXT: Field = Field::from_field_id(1);
 /// All exact terms. The first byte tells ids, keys and phone numbers apart.
-pub const EXACT: Field = Field::from_field_id(2);
-pub const TIME: Column = Column { name: "time", field: Field::from_field_id(3) };
-pub const VERSION: Column = Column { name: "version", field: Field::from_field_id(4) };
-pub const ID_HIGH: Column = Column { name: "id_high", field: Field::from_field_id(5) };
-pub const ID_LOW: Column = Column { name: "id_low", field: Field::from_field_id(6) };
+pub(crate) const EXACT: Field = Field::from_field_id(2);
+pub(crate) const TIME: Column = Column { name: "time", field: Field::from_field_id(3) };
+pub(crate) const VERSION: Column = Column { name: "version", field: Field::from_field_id(4) };
+pub(crate) const ID_HIGH: Column = Column { name: "id_high", field: Field::from_field_id(5) };
+pub(crate) const ID_LOW: Column = Column { name: "id_low", field: Field::from_field_id(6) };
 
-pub const OPEN: Scope = Scope { field: TEXT, phone_tag: b'p' };
-pub const RESTRICTED: Scope = Scope { field: RESTRICTED_TEXT, phone_tag: b'r' };
+pub(crate) const OPEN: Scope = Scope { field: TEXT, phone_tag: b'p' };
+pub(crate) const RESTRICTED: Scope = Scope { field: RESTRICTED_TEXT, phone_tag: b'r' };
 
 /// A longer value of a key is indexed as its hash.
 const VALUE_BYTES: usize = 64;
 
 /// A number that is stored for each document.
-pub struct Column {
+pub(crate) struct Column {
     pub name: &'static str,
     pub field: Field,
 }
 
 /// Where the terms of open or of restricted text are kept.
 #[derive(Clone, Copy)]
-pub struct Scope {
+pub(crate) struct Scope {
     pub field: Field,
     phone_tag: u8,
 }
@@ -59,7 +59,7 @@ pub struct Document {
     pub keys: Vec<(String, String)>,
 }
 
-pub fn schema() -> Schema {
+pub(crate) fn schema() -> Schema {
     let indexing = TextFieldIndexing::default()
         .set_tokenizer(TOKENIZER)
         .set_fieldnorms(false)
@@ -75,12 +75,12 @@ pub fn schema() -> Schema {
     schema.build()
 }
 
-pub fn id_term(id: &Id) -> Vec<u8> {
+pub(crate) fn id_term(id: &Id) -> Vec<u8> {
     [b"i", &id[..]].concat()
 }
 
 /// The bytes FE and FF do not occur in UTF-8, so different keys never share a term.
-pub fn key_term(name: &str, value: &str) -> Vec<u8> {
+pub(crate) fn key_term(name: &str, value: &str) -> Vec<u8> {
     if value.len() <= VALUE_BYTES {
         [b"k", name.as_bytes(), b"\xff", value.as_bytes()].concat()
     } else {
@@ -89,7 +89,7 @@ pub fn key_term(name: &str, value: &str) -> Vec<u8> {
 }
 
 impl Scope {
-    pub fn phone_term(self, term: &str) -> Vec<u8> {
+    pub(crate) fn phone_term(self, term: &str) -> Vec<u8> {
         [&[self.phone_tag], term.as_bytes()].concat()
     }
 }
@@ -134,6 +134,7 @@ pub struct Analyzer {
     current: Token,
 }
 
+/// The tokens of one passage.
 pub struct Stream<'a> {
     analyzer: &'a mut Analyzer,
     next: usize,

@@ -11,7 +11,7 @@ pub use self::fold::{digit, extends_cluster};
 const WORD_BYTES: usize = 128;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// A run of letters or of digits.
     Word,
     /// One character of a script without word boundaries.
@@ -21,7 +21,7 @@ pub enum Kind {
 }
 
 #[derive(Clone, Debug)]
-pub struct Token {
+pub(crate) struct Token {
     pub kind: Kind,
     pub position: u32,
     /// Its bytes in the original text.
@@ -32,7 +32,7 @@ pub struct Token {
 
 /// The tokens of one text, ordered by position. Reusing a value avoids allocations.
 #[derive(Clone, Debug, Default)]
-pub struct Tokens {
+pub(crate) struct Tokens {
     list: Vec<Token>,
     folded: String,
     /// The class of the previous character.
@@ -40,14 +40,14 @@ pub struct Tokens {
 }
 
 impl Tokens {
-    pub fn of(text: &str) -> Self {
+    pub(crate) fn of(text: &str) -> Self {
         let mut tokens = Self::default();
         tokens.read(text);
         tokens
     }
 
     /// Replaces the tokens with those of `text`.
-    pub fn read(&mut self, text: &str) {
+    pub(crate) fn read(&mut self, text: &str) {
         self.list.clear();
         self.folded.clear();
         self.class = Class::Separator;
@@ -65,11 +65,11 @@ impl Tokens {
         }
     }
 
-    pub fn list(&self) -> &[Token] {
+    pub(crate) fn list(&self) -> &[Token] {
         &self.list
     }
 
-    pub fn text(&self, token: &Token) -> &str {
+    pub(crate) fn text(&self, token: &Token) -> &str {
         &self.folded[token.folded.clone()]
     }
 

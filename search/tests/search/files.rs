@@ -1,3 +1,5 @@
+//! The index on disk: restarts, damage, deletion and purging.
+
 use std::fs;
 use std::path::{Path, PathBuf};
 

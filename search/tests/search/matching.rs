@@ -1,3 +1,5 @@
+//! Which queries match which text.
+
 use holdfast_search::{Document, Query, QueryError, Request};
 
 use crate::support::{Fixture, document, excerpts_of, numbers, phones, request};

@@ -1,3 +1,5 @@
+//! Filters, order and cursors.
+
 use holdfast_search::{Document, Filter, Hit, Request};
 
 use crate::support::{Fixture, document, id, numbers, request};

@@ -1,3 +1,5 @@
+//! Properties of the tokenizer, the index and snippets.
+
 use holdfast_search::{Query, QueryError, excerpts};
 use proptest::collection::vec;
 use proptest::prelude::*;

@@ -1,3 +1,5 @@
+//! What snippets show and highlight.
+
 use holdfast_search::{Part, Snippet};
 
 use crate::support::excerpts_of;

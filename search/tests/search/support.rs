@@ -1,3 +1,5 @@
+//! An index in a temporary directory, and short forms of documents and requests.
+
 use holdfast_search::{Document, Excerpts, Id, Page, Query, Request, Writer, excerpts};
 use tempfile::TempDir;
 

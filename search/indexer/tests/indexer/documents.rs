@@ -1,3 +1,5 @@
+//! The text and filter keys of a conversation's document.
+
 use holdfast_core::center::{Center, Source, parse};
 use holdfast_core::session::RecordState;
 use holdfast_core::session::content::{Action, Answer, Content, Item, Kind, Rich};

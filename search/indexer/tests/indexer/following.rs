@@ -1,3 +1,5 @@
+//! The indexer as a consumer of the change feed.
+
 use std::sync::atomic::Ordering::Relaxed;
 
 use holdfast_core::center::Center;

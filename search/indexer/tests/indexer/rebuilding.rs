@@ -1,3 +1,5 @@
+//! When and how the index is rebuilt.
+
 use std::fs;
 use std::time::Duration;
 
