@@ -52,8 +52,10 @@ async fn staff_get_the_figures_of_the_parties_that_they_may_see() {
     assert_eq!(own["outcome"], "handled");
     assert_eq!(get(&Agent::with_token(&node, KEY), &path).await, all);
 
-    for name in ["ben", "ada", "oli"] {
-        assert_eq!(error(&Agent::sign_in(&node, name).await, &path).await, "404 no_session", "{name}");
+    for (name, expected) in
+        [("ben", "403 not_in_session"), ("ada", "404 no_session"), ("oli", "404 no_session")]
+    {
+        assert_eq!(error(&Agent::sign_in(&node, name).await, &path).await, expected, "{name}");
     }
     assert_eq!(Agent::with_token(&node, &customer.token).ask("GET", &path).send().await.status, 401);
     assert_eq!(error(&sue, &format!("{path}?time=lunar")).await, "400 malformed_query time");

@@ -42,7 +42,7 @@ pub(super) struct Settings<'a> {
 }
 
 impl<'a> Settings<'a> {
-    pub fn new(versions: Versions<'a>, service: &'a str) -> Self {
+    pub(super) fn new(versions: Versions<'a>, service: &'a str) -> Self {
         // A service without hours is always open, even if a later version gives it some.
         let hours = versions.find(|center| {
             let hours = center.services.get(service)?.hours.as_ref();
@@ -55,29 +55,29 @@ impl<'a> Settings<'a> {
         self.versions.find(|center| look_up(center.services.get(self.service)?))
     }
 
-    pub fn elapsed(&self, from: Time, to: Time) -> Elapsed {
+    pub(super) fn elapsed(&self, from: Time, to: Time) -> Elapsed {
         let clock = to.since(from);
         let hours = self.hours.filter(|_| clock > 0);
         Elapsed { clock, business: hours.map_or(clock, |hours| hours.open_time(from, to)) }
     }
 
     /// A queue that neither version has gets the default thresholds.
-    pub fn queue(&self, name: &str) -> &'a Queue {
+    pub(super) fn queue(&self, name: &str) -> &'a Queue {
         static DEFAULT: LazyLock<Queue> = LazyLock::new(Queue::default);
         self.versions.find(|center| center.queues.get(name)).unwrap_or(&*DEFAULT)
     }
 
-    pub fn survey(&self) -> &'a Survey {
+    pub(super) fn survey(&self) -> &'a Survey {
         static DEFAULT: LazyLock<Survey> = LazyLock::new(Survey::default);
         self.of_service(|service| service.survey.as_ref()).unwrap_or(&*DEFAULT)
     }
 
     /// Whether the account has the role `bot`.
-    pub fn is_bot(&self, account: &AgentId) -> bool {
+    pub(super) fn is_bot(&self, account: &AgentId) -> bool {
         self.versions.find(|center| center.agents.get(account)).is_some_and(|agent| agent.is_bot)
     }
 
-    pub fn disposition_label(&self, code: &'a str) -> &'a str {
+    pub(super) fn disposition_label(&self, code: &'a str) -> &'a str {
         let codes = self.of_service(|service| Some(&service.dispositions).filter(|codes| !codes.is_empty()));
         if codes.is_some_and(|codes| codes.iter().any(|known| known == code)) { code } else { OTHER }
     }
@@ -89,22 +89,22 @@ impl<'a> Settings<'a> {
         })
     }
 
-    pub fn queue_of_step(&self, step: (&str, &str)) -> Option<&'a str> {
+    pub(super) fn queue_of_step(&self, step: (&str, &str)) -> Option<&'a str> {
         let StepAction::Queue(action) = &self.step(step)?.verb else { return None };
         Some(&action.queue)
     }
 
-    pub fn question_of_step(&self, step: (&str, &str)) -> Option<&'a Ask> {
+    pub(super) fn question_of_step(&self, step: (&str, &str)) -> Option<&'a Ask> {
         let StepAction::Ask(ask) = &self.step(step)?.verb else { return None };
         Some(ask)
     }
 
-    pub fn queue_of_service(&self) -> Option<&'a str> {
+    pub(super) fn queue_of_service(&self) -> Option<&'a str> {
         self.of_service(|service| Some(service.queue.as_str()))
     }
 
     /// A bot chooses its result freely, so only common results and the step's branches keep their names.
-    pub fn result_label(&self, step: (&str, &str), result: &'a str) -> &'a str {
+    pub(super) fn result_label(&self, step: (&str, &str), result: &'a str) -> &'a str {
         let is_branch = || self.step(step).is_some_and(|step| step.on.contains_key(result));
         if COMMON_RESULTS.contains(&result) || is_branch() { result } else { OTHER }
     }

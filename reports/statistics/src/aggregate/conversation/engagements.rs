@@ -52,11 +52,11 @@ impl<'a> Engagements<'a> {
         self.open.iter_mut().find(|open| open.record.name == name && open.cell.bot.is_some() == is_bot)
     }
 
-    pub fn of(&mut self, sender: Sender<'_>) -> Option<&mut OpenEngagement<'a>> {
+    pub(super) fn of(&mut self, sender: Sender<'_>) -> Option<&mut OpenEngagement<'a>> {
         self.find(sender.name?, sender.role == Role::Bot)
     }
 
-    pub fn has_bot(&self) -> bool {
+    pub(super) fn has_bot(&self) -> bool {
         self.open.iter().any(|open| open.record.kind == EngagementKind::Bot)
     }
 
@@ -70,7 +70,7 @@ impl<'a> Engagements<'a> {
         }
     }
 
-    pub fn into_records(mut self) -> Vec<Engagement> {
+    pub(super) fn into_records(mut self) -> Vec<Engagement> {
         self.ended.extend(self.open.into_iter().map(|open| (open.seq, open.record)));
         self.ended.sort_by_key(|(seq, _)| *seq);
         self.ended.into_iter().map(|(_, record)| record).collect()

@@ -16,7 +16,7 @@ pub(super) struct Cell<'a> {
 }
 
 impl Cell<'_> {
-    pub fn dimensions(self, fixed: &Dimensions) -> Dimensions {
+    pub(super) fn dimensions(self, fixed: &Dimensions) -> Dimensions {
         Dimensions {
             queue: self.queue.map(str::to_owned),
             agent: self.agent.map(str::to_owned),
@@ -32,12 +32,12 @@ pub(super) struct Ledger<'a> {
 }
 
 impl<'a> Ledger<'a> {
-    pub fn at(&mut self, time: Time, cell: Cell<'a>) -> &mut Vector {
+    pub(super) fn at(&mut self, time: Time, cell: Cell<'a>) -> &mut Vector {
         self.vectors.entry((Quarter::containing(time.0), cell)).or_default()
     }
 
     /// The interval rows, and their sum.
-    pub fn into_rows(self, fixed: &Dimensions) -> (BTreeMap<Quarter, IntervalRow>, Vector) {
+    pub(super) fn into_rows(self, fixed: &Dimensions) -> (BTreeMap<Quarter, IntervalRow>, Vector) {
         let (mut rows, mut totals) = (BTreeMap::<Quarter, IntervalRow>::new(), Vector::default());
         for ((quarter, cell), vector) in self.vectors.into_iter().filter(|(_, vector)| !vector.is_empty()) {
             totals.merge(&vector);

@@ -27,7 +27,7 @@ pub(super) struct Exchange {
 
 impl Exchange {
     /// Somebody other than an agent has dealt with the customer's messages.
-    pub const fn mark_answered(&mut self) {
+    pub(super) const fn mark_answered(&mut self) {
         self.unanswered = None;
     }
 }

@@ -38,11 +38,11 @@ pub(super) struct Sender<'a> {
 }
 
 impl Sender<'_> {
-    pub const fn is_human_staff(self) -> bool {
+    pub(super) const fn is_human_staff(self) -> bool {
         matches!(self.role, Role::Agent | Role::Supervisor)
     }
 
-    pub const fn serves(self) -> bool {
+    pub(super) const fn serves(self) -> bool {
         self.is_human_staff() && self.is_visible
     }
 }
@@ -66,26 +66,26 @@ pub(super) struct Parties<'a> {
 }
 
 impl Parties<'_> {
-    pub const fn is_served(&self) -> bool {
+    pub(super) const fn is_served(&self) -> bool {
         self.serving.is_some()
     }
 
-    pub fn is_customer(&self, party: PartyId) -> bool {
+    pub(super) fn is_customer(&self, party: PartyId) -> bool {
         self.members.get(&party).is_some_and(|member| member.sender.role == Role::Customer)
     }
 
-    pub fn set_away(&mut self, party: PartyId, since: Option<Time>) {
+    pub(super) fn set_away(&mut self, party: PartyId, since: Option<Time>) {
         if let Some(member) = self.members.get_mut(&party) {
             member.away_since = since;
         }
     }
 
-    pub fn totals_of(&mut self, actor: &Actor) -> Option<&mut PartyTotals> {
+    pub(super) fn totals_of(&mut self, actor: &Actor) -> Option<&mut PartyTotals> {
         let Actor::Party(party) = actor else { return None };
         self.members.get_mut(party).map(|member| &mut member.totals)
     }
 
-    pub fn into_totals(self) -> Vec<PartyTotals> {
+    pub(super) fn into_totals(self) -> Vec<PartyTotals> {
         self.members.into_values().map(|member| member.totals).collect()
     }
 }

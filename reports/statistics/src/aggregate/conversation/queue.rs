@@ -68,7 +68,7 @@ pub(super) struct Waits<'a> {
 
 impl Waits<'_> {
     /// The start of the first entry that no bot answered.
-    pub fn first_started(&self) -> Option<Time> {
+    pub(super) fn first_started(&self) -> Option<Time> {
         self.entries.first().map(|entry| entry.started).or(self.open.as_ref().map(|entry| entry.started))
     }
 }

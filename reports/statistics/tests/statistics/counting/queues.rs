@@ -153,10 +153,10 @@ fn counts_belong_to_the_quarter_hour_of_their_event() {
 }
 
 /// Plays a day of the Ciw queueing simulator, with the columns `outcome` and `wait_ms`, if
-/// `HOLDFAST_CIW_DAY` names it.
+/// `REPLAY_CSV` names it.
 #[test]
 fn the_simulated_day_has_the_simulators_service_level() {
-    let Some(path) = std::env::var_os("HOLDFAST_CIW_DAY") else { return };
+    let Some(path) = std::env::var_os("REPLAY_CSV") else { return };
     let (center, mut day) = (center("timers.idle_alert_after = 'off'"), Vector::default());
     for line in std::fs::read_to_string(path).unwrap().lines().skip(1) {
         let fields: Vec<&str> = line.split(',').collect();
