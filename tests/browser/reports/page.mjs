@@ -12,7 +12,7 @@ export const TABS = {
   bots: { of: "bot", tilesFromTable: true },
   channels: { of: "channel" },
   satisfaction: { of: "queue" },
-  tags: { of: "tag", tilesFromTable: true },
+  tags: { of: "tag" },
 };
 
 /** The staff API, as one user. */

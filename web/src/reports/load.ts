@@ -35,10 +35,12 @@ export async function load(selection: Selection, now: number): Promise<Loaded> {
   };
   const totals = [...tiles, ...activity, ...breakdowns];
   const charted = [...trends, ...(volume?.bars ?? []), ...(volume?.more ?? [])];
+  // A tab without tables needs only the queues' targets, which a second dimension would make expensive to read.
+  const grouped = tables.length ? { of: group } : { of: group, service: "", channel: "" };
   const [table, series, previousSeries, previousTable, weekdays] = await Promise.all([
-    report([...totals, ...tables.flatMap(({ columns }) => columns)], { of: group }),
+    report([...totals, ...tables.flatMap(({ columns }) => columns)], grouped),
     report([...totals, ...charted], { step }),
-    previous && trends.length ? report([...tiles, ...trends], { ...previous, step }) : null,
+    previous ? report([...tiles, ...trends], { ...previous, step }) : null,
     previous && tilesFromTable ? report(tiles, { ...previous, of: group }) : null,
     heatMap ? report(heatMap, { step: "weekday_hour" }) : null,
   ]);

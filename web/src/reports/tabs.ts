@@ -187,7 +187,6 @@ const tabs = {
   tags: {
     filters: [...COMMON, "tag", "missed_deadline"],
     groups: ["tag", "missed_deadline"],
-    tilesFromTable: true,
     activity: ["closed"],
     tiles: ["closed", "average_wait", "response_time", "aht", "resolution_time", "csat"],
     trends: [],

@@ -61,7 +61,8 @@ export function select(asked: Asked, context: { zone: string; now: number; isSup
     range,
     zone,
     step: oneOf([defaultStep(range), ...stepsFor(range)], asked["step"]),
-    group: oneOf(TABS[tab].groups, asked["by"]),
+    // An agent's figures by another dimension are expensive to read, so they are not the default.
+    group: oneOf<Dimension>(context.isSupervisor ? TABS[tab].groups : ["agent", ...TABS[tab].groups], asked["by"]),
     time: oneOf(["clock", "business"], asked["time"]),
     threshold: hasThreshold(tab) ? oneOf(["", ...WAIT_CLASSES], asked["service_level"]) : "",
     filters: Object.fromEntries(filters.map((name) => [name, asked[name]])),

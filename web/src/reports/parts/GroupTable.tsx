@@ -1,6 +1,7 @@
 /** The sortable table with one row for each queue, agent or other value of a dimension. */
 
 import type { ReportRow } from "../../api/index.ts";
+import { displayTitle } from "../../i18n/names.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { type Metric, t } from "../i18n.ts";
 import { formatShort, formatValue } from "../logic/format.ts";
@@ -33,7 +34,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
       const canNarrow = filters.includes(group) && table.rows.length > 1;
       return {
         key: id,
-        name: row.name || nameOf(group, id),
+        name: row.name ? displayTitle(id, row.name) : nameOf(group, id),
         href: canNarrow ? `?${queryString({ ...asked.value, [group]: id })}` : undefined,
         cells: keys.map((key) =>
           key === TARGET ? targetCell(view, row) : view.cell(key, row, narrowed(view, id), view.targetOf(row)),
@@ -54,7 +55,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
         groups.length > 1 && (
           <Switch
             label={t("by")}
-            value={oneOf(groups, asked.value["by"])}
+            value={oneOf([group, ...groups], asked.value["by"])}
             options={groups.map((one) => [one, t(`one.${one}`)])}
             onChange={(by) => ask({ by })}
           />
