@@ -29,9 +29,9 @@ export async function load(selection: Selection, now: number): Promise<Loaded> {
   const { range, zone, step, group } = selection;
   const { tiles, activity, volume, trends, tables, breakdowns, heatMap, tilesFromTable } = TABS[selection.tab];
   const previous = previousPeriod(range, now, zone);
-  const report = (metrics: Metric[], more: object) => {
+  const report = (metrics: Metric[], more: Partial<Bounds & Record<"of" | "step" | "service" | "channel", string>>) => {
     const query = { ...baseQuery(selection), ...more, metrics: [...new Set(metrics)].join() };
-    return callStaff("GET /v1/statistics", { query: query as never, timeoutMs: TIMEOUT_MS });
+    return callStaff("GET /v1/statistics", { query, timeoutMs: TIMEOUT_MS });
   };
   const totals = [...tiles, ...activity, ...breakdowns];
   const charted = [...trends, ...(volume?.bars ?? []), ...(volume?.more ?? [])];

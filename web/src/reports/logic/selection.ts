@@ -76,12 +76,14 @@ export const baseQuery = ({ range, zone, time, threshold, filters }: Selection) 
   to: range.to,
   zone,
   time,
-  service_level: threshold,
+  service_level: Number(threshold) || undefined,
   ...filters,
 });
 
+export type Query = Record<string, string | number | undefined>;
+
 /** A query string without the empty values. Spaces become `%20`, because the server reads a plus as a plus. */
-export const queryString = (query: Record<string, string | undefined>): string =>
+export const queryString = (query: Query): string =>
   Object.entries(query)
     .flatMap(([name, value]) => (value ? `${encodeURIComponent(name)}=${encodeURIComponent(value)}` : []))
     .join("&");

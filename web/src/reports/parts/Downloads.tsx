@@ -5,7 +5,7 @@ import { Menu } from "../../staff/parts/Menu.tsx";
 import { base, Problem } from "../../transport/index.ts";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
-import { baseQuery, queryString, type Selection } from "../logic/selection.ts";
+import { baseQuery, type Query, queryString, type Selection } from "../logic/selection.ts";
 
 const DATASETS = ["conversations", "participants", "intervals", "chat_session_fact"] as const;
 const FORMATS = { csv: "CSV", parquet: "Parquet" };
@@ -28,7 +28,7 @@ interface DownloadsProps {
 
 export function Downloads({ selection, run }: DownloadsProps) {
   const { range, zone, group, step, filters } = selection;
-  const entry = (title: string, name: string, path: string, query: Record<string, string | undefined>) => (
+  const entry = (title: string, name: string, path: string, query: Query) => (
     <div key={name} class="row">
       <span class="grow">{title}</span>
       {Object.entries(FORMATS).map(([format, word]) => {
