@@ -32,6 +32,7 @@ pub use store::{Filled, Progress, fill, is_present};
 /// The userdata key that every generated conversation has.
 pub const SAMPLE_KEY: &str = "system.sample";
 
+/// Why a history was not generated.
 #[derive(Debug, thiserror::Error)]
 pub enum SampleError {
     #[error("{what} must be from {min} to {max}, not {found}")]

@@ -13,6 +13,7 @@ pub const MARK: &[u8] = "\u{feff}".as_bytes();
 /// Separators by name. Spreadsheets expect a semicolon in locales with a decimal comma.
 pub const SEPARATORS: [(&str, u8); 3] = [("comma", b','), ("semicolon", b';'), ("tab", b'\t')];
 
+/// How a CSV file is written. The default is commas without a byte order mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CsvOptions {
     pub separator: u8,

@@ -20,6 +20,7 @@ pub enum Kind {
     List,
 }
 
+/// A named, typed column.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
     pub name: String,
@@ -27,12 +28,14 @@ pub struct Column {
 }
 
 impl Column {
+    /// A column of one type.
     #[must_use]
     pub fn new(name: impl Into<String>, kind: Kind) -> Self {
         Self { name: name.into(), kind }
     }
 }
 
+/// One value of a row.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Cell {
     Null,
@@ -99,6 +102,7 @@ impl<T: Into<Cell>> From<Option<T>> for Cell {
     }
 }
 
+/// A file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     Csv(CsvOptions),
@@ -106,6 +110,7 @@ pub enum Format {
 }
 
 impl Format {
+    /// The media type of a file.
     #[must_use]
     pub fn content_type(self) -> &'static str {
         match self {
@@ -114,6 +119,7 @@ impl Format {
         }
     }
 
+    /// The extension of a file name, without the dot.
     #[must_use]
     pub fn extension(self) -> &'static str {
         match self {
@@ -123,6 +129,7 @@ impl Format {
     }
 }
 
+/// Why a table was not written.
 #[derive(Debug, thiserror::Error)]
 pub enum TableError {
     #[error("a row has {found} cells, but the table has {expected} columns")]
@@ -150,6 +157,7 @@ pub struct TableWriter {
 }
 
 impl TableWriter {
+    /// Starts a file with its header.
     pub fn new(columns: Vec<Column>, format: Format) -> Result<Self, TableError> {
         let encoder = match format {
             Format::Csv(options) => Encoder::Csv(CsvWriter::new(&columns, options)?),

@@ -9,6 +9,7 @@ use holdfast_reports::{Basis, Dimensions, Measure, Quarter, Vector};
 
 use crate::aggregate::{Closure, ConversationSummary, Engagement};
 
+/// A table that can be exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dataset {
     /// One row per journal, quarter hour and combination of dimension values.
@@ -123,6 +124,7 @@ const INFO_MART_NUMBERS: [ClosedField; 18] = [
 ];
 
 impl Dataset {
+    /// Every dataset.
     pub const ALL: [Self; 4] =
         [Self::Intervals, Self::Conversations, Self::Participants, Self::ChatSessionFact];
 
@@ -137,6 +139,7 @@ impl Dataset {
         }
     }
 
+    /// The columns, in the order of the file.
     #[must_use]
     pub fn columns(self) -> Vec<Column> {
         let (date, session, handlers) = (columns(&LOCAL_DATE), columns(&SESSION), columns(&HANDLERS));

@@ -20,6 +20,7 @@ pub use datasets::Dataset;
 pub use nightly::{Location, NightlyExport};
 pub use reader::DatasetReader;
 
+/// Why an export stopped.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
     #[error(transparent)]

@@ -101,6 +101,7 @@ impl MaintenanceJob for NightlyExport {
 }
 
 impl NightlyExport {
+    /// The job, to be registered on every node.
     #[must_use]
     pub fn new(source: Arc<dyn JournalSource>, location: Arc<dyn Location>) -> Self {
         Self { source, location }
