@@ -145,6 +145,7 @@ impl Period {
         Self::parse(zone, &date, &date)
     }
 
+    /// The zone of its local days.
     #[must_use]
     pub const fn zone(&self) -> &Zone {
         &self.zone
@@ -241,6 +242,7 @@ pub struct Intervals {
 }
 
 impl Intervals {
+    /// Without a step, the period is one interval.
     #[must_use]
     pub fn new(period: &Period, step: Option<Step>) -> Self {
         let ordinal = |step: Step, quarter| step.ordinal(quarter, period.zone.offset(quarter));

@@ -14,6 +14,5 @@ mod released;
 mod reports;
 mod stop;
 mod support;
-mod talk;
 mod text;
 mod typed;

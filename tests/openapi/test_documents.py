@@ -6,7 +6,6 @@ import socket
 import unittest
 
 import asynchronous
-import capacity
 import collaboration
 import contacts
 import delivery
@@ -18,7 +17,7 @@ from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from moderation import blocking_and_retraction
 from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
-from routing import routing
+from routing import capacity, routing
 from tags import tags_and_deadlines
 
 CONFIGURATION = """
@@ -190,7 +189,7 @@ class Documents(unittest.TestCase):
         all_documents = documents()
         with node(all_documents) as listeners:
             replay(listeners)
-        capacity.tour(all_documents)
+        capacity(all_documents)
         delivery.tour(all_documents)
         # A port that refuses connections stands for an identity provider that is unavailable.
         provider = self.enterContext(socket.socket())

@@ -28,6 +28,7 @@ impl Threshold {
         WAIT_CLASSES.iter().any(|(bound, _)| *bound == seconds).then_some(Self(seconds))
     }
 
+    /// The longest wait that is in time.
     #[must_use]
     pub const fn millis(self) -> u64 {
         self.0 * 1000
@@ -124,11 +125,13 @@ const fn is_agent_time(measure: Measure) -> bool {
 }
 
 impl Metric {
+    /// Finds a metric by its name in the API.
     #[must_use]
     pub fn named(name: &str) -> Option<&'static Self> {
         METRICS.iter().find(|metric| metric.description.name == name)
     }
 
+    /// Applies the formula to summed measures.
     #[must_use]
     pub fn evaluate(&self, vector: &Vector, options: Options) -> Figure {
         Figure {
@@ -161,6 +164,7 @@ pub struct QueueFigures {
 }
 
 impl QueueFigures {
+    /// Uses each queue's configured threshold.
     #[must_use]
     pub fn of(vector: &Vector) -> Self {
         let options = Options::default();
@@ -190,6 +194,7 @@ pub struct Breakdown {
 }
 
 impl Breakdown {
+    /// Finds a breakdown by its name in the API.
     #[must_use]
     pub fn named(name: &str) -> Option<&'static Self> {
         BREAKDOWNS.iter().find(|breakdown| breakdown.description.name == name)
@@ -232,6 +237,7 @@ pub enum Subject {
 }
 
 impl Subject {
+    /// The figure of summed measures.
     #[must_use]
     pub fn evaluate(&self, vector: &Vector, options: Options) -> Figure {
         match self {

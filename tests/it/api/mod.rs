@@ -14,3 +14,4 @@ mod provider;
 mod responses;
 mod snapshots;
 mod staff;
+mod talk;

@@ -27,10 +27,12 @@ pub(super) struct Pages<'a, T> {
 }
 
 impl<'a, T: Copy + Send + 'a> Pages<'a, T> {
+    /// Nothing is read before the first call of [`Self::next`].
     pub fn new(rows: &'a dyn Rows, waiting: Vec<(T, Range)>) -> Self {
         Self { rows, waiting, running: FuturesUnordered::new() }
     }
 
+    /// The next page that arrives; `None` after the last one.
     pub async fn next(&mut self) -> Result<Option<(T, Vec<Row>)>, ReadError> {
         // Pages may be ready without a wait, and summing them must not hold up the thread's other tasks.
         tokio::task::yield_now().await;
@@ -65,6 +67,7 @@ pub(super) struct RollupReader<'a> {
 }
 
 impl<'a> RollupReader<'a> {
+    /// Chooses the rollups that cover the selection.
     pub fn new(rows: &'a dyn Rows, selection: &'a Selection) -> Self {
         Self { rows, selection, source: selection.source(), bytes_read: 0 }
     }

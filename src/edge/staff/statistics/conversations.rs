@@ -4,7 +4,7 @@ use axum::Json;
 use axum::response::{IntoResponse, Response};
 use futures_util::future::try_join_all;
 use holdfast_reports::metric::{Breakdown, Metric, Subject};
-use holdfast_statistics::query::{Cursor, DrillDown};
+use holdfast_statistics::query::{ContributionPage, Cursor, DrillDown};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -27,6 +27,9 @@ const PAGE_DEFAULT: usize = 50;
 const PAGE_MAX: usize = 100;
 /// Heads that are read at the same time.
 const CONCURRENT_READS: usize = 25;
+
+/// A record's head with its contact, and the stamp of that link.
+type LinkedHead = (Head, Option<u128>);
 
 pub(super) fn routes() -> Routes {
     handlers![list_conversations]
@@ -105,14 +108,22 @@ async fn list_conversations(
         let reads: Vec<_> = chunk.iter().map(|found| linked_head(&*router.0, found.session)).collect();
         heads.extend(try_join_all(reads).await?);
     }
-
-    let cursor = page.cursor.map(|cursor| cursor.to_string());
-    let mut list = ContributionList { conversations: Vec::new(), erased: 0, hidden: 0, cursor };
     let is_visible = |head: &Head| {
         caller.who.units.contains(&head.unit)
             && own.is_none_or(|own| head.agents.iter().any(|agent| agent.0 == own))
     };
-    for (found, head) in page.contributions.iter().zip(&heads) {
+    Ok(Json(list(&page, &heads, is_visible)).into_response())
+}
+
+/// `heads` has one entry for each contribution.
+fn list<'a>(
+    page: &ContributionPage,
+    heads: &'a [Option<LinkedHead>],
+    is_visible: impl Fn(&Head) -> bool,
+) -> ContributionList<'a> {
+    let cursor = page.cursor.map(|cursor| cursor.to_string());
+    let mut list = ContributionList { conversations: Vec::new(), erased: 0, hidden: 0, cursor };
+    for (found, head) in page.contributions.iter().zip(heads) {
         match head {
             None => list.erased += 1,
             Some((head, _)) if !is_visible(head) => list.hidden += 1,
@@ -125,7 +136,7 @@ async fn list_conversations(
             }),
         }
     }
-    Ok(Json(list).into_response())
+    list
 }
 
 fn subject(params: &Params) -> Result<Subject, Problem> {
@@ -149,11 +160,7 @@ fn subject(params: &Params) -> Result<Subject, Problem> {
     Ok(subject)
 }
 
-/// A record's head with its contact, and the stamp of that link.
-async fn linked_head(
-    router: &dyn StaffRouter,
-    session: SessionId,
-) -> Result<Option<(Head, Option<u128>)>, Problem> {
+async fn linked_head(router: &dyn StaffRouter, session: SessionId) -> Result<Option<LinkedHead>, Problem> {
     let Some(mut head) = router.contacts().head(session).await.map_err(unavailable)? else { return Ok(None) };
     let stamp = link_head(router, &mut head).await?;
     Ok(Some((head, stamp)))

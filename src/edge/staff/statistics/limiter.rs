@@ -21,6 +21,7 @@ pub struct Limiter {
 }
 
 impl Limiter {
+    /// `concurrent` requests run at the same time.
     pub fn new(concurrent: usize) -> Self {
         Self { running: Arc::new(Semaphore::new(concurrent)), waiting: Semaphore::new(WAITING_MAX) }
     }

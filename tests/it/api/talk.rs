@@ -3,8 +3,8 @@
 
 use serde_json::json;
 
-use super::support::customer::texts;
-use super::support::{Agent, Customer, Node};
+use crate::support::customer::texts;
+use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
 async fn a_customer_and_an_agent_talk_through_a_kill() {
