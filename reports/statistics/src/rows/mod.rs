@@ -20,7 +20,7 @@ use holdfast_core::store::rows::{ReadError, Row, Rows, Slice, Table};
 
 pub use intervals::{interval_mutation, read_interval, read_intervals};
 pub use keys::{Resolution, RollupKey};
-pub use rollups::{DayRollups, QuarterSums, RollupChange};
+pub use rollups::{DayRollups, RollupChange};
 
 /// The unread part of a range of one partition.
 #[derive(Clone, Debug)]

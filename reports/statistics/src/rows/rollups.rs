@@ -48,14 +48,14 @@ fn encode<'a>(vectors: impl Iterator<Item = (u8, &'a [u8])>) -> Bytes {
 
 /// The sums of one quarter hour's interval rows.
 #[derive(Clone, Debug, Default)]
-pub struct QuarterSums {
+struct QuarterSums {
     /// By unit, dimension and value. The nesting allows lookups without allocating a key.
     units: BTreeMap<String, BTreeMap<Dimension, BTreeMap<String, Vector>>>,
 }
 
 impl QuarterSums {
     /// Adds each vector of the row under each of its dimension values.
-    pub fn add(&mut self, row: &IntervalRow) {
+    fn add(&mut self, row: &IntervalRow) {
         for (dimensions, vector) in row.cells() {
             let unit = entry(&mut self.units, &dimensions.unit);
             let applies = |each: &Dimension| each.is_multivalued() == dimensions.is_conversation_total();
@@ -222,7 +222,7 @@ impl DayRollups {
     ///
     /// # Panics
     /// If the quarter hour is in another day.
-    pub fn replace(&mut self, quarter: Quarter, sums: QuarterSums) {
+    fn replace(&mut self, quarter: Quarter, sums: QuarterSums) {
         assert_eq!(quarter.day(), self.day, "the quarter hour must be in this day");
         let position = quarter.index_in_day();
         for series in self.series.values_mut() {
