@@ -27,6 +27,7 @@ const PATIENCE: Duration = Duration::from_secs(5);
 
 const CENTER: &str = r#"
 [unit.demo]
+title = "Demo"
 [queue.support]
 unit = "demo"
 [service.support]

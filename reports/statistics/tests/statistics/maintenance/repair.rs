@@ -146,7 +146,7 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
 
     // The history's zone is Berlin, where it is 02:00 at 01:00 UTC.
     let (night, repairs) = (END.plus(70 * 60_000), metrics::reports().statistics_repairs.get());
-    world.clock.sleep(Duration::from_millis(night.since(world.clock.now()) - 60_000)).await;
+    world.clock.skip(night.since(world.clock.now()) - 20_000);
     let task = world.start(2);
     world.catch_up().await;
     assert!(world.figures() != expected.figures());
@@ -158,7 +158,7 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
 
     let has_change =
         || world.store.table(Table::Changes).keys().any(|(_, clustering)| !clustering.is_empty());
-    world.clock.sleep(Duration::from_millis(RETENTION)).await;
+    world.clock.skip(RETENTION);
     assert!(has_change());
     let _task = world.start(3);
     world.clock.until("the expiry", async || !has_change()).await;

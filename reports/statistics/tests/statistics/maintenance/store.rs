@@ -200,13 +200,23 @@ impl Rows for Gate {
 
 pub struct Clock {
     origin: tokio::time::Instant,
-    start: Time,
+    /// The time of day at `origin`.
+    start: AtomicU64,
     draws: AtomicU64,
 }
 
 impl Clock {
     pub fn starting(start: Time) -> Arc<Self> {
-        Arc::new(Self { origin: tokio::time::Instant::now(), start, draws: AtomicU64::new(1) })
+        Arc::new(Self {
+            origin: tokio::time::Instant::now(),
+            start: AtomicU64::new(start.0),
+            draws: AtomicU64::new(1),
+        })
+    }
+
+    /// Sets the time of day forward without running the timers in between.
+    pub fn skip(&self, millis: u64) {
+        self.start.fetch_add(millis, SeqCst);
     }
 
     /// Lets simulated time pass until the condition holds, for at most ten minutes.
@@ -222,7 +232,7 @@ impl Clock {
 #[expect(clippy::disallowed_methods, reason = "this is the runtime")]
 impl Runtime for Clock {
     fn now(&self) -> Time {
-        self.start.plus(self.monotonic() / 1_000_000)
+        Time(self.start.load(SeqCst)).plus(self.monotonic() / 1_000_000)
     }
 
     fn monotonic(&self) -> u64 {
