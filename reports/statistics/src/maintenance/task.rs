@@ -24,7 +24,7 @@ use super::{names, rebuild};
 use crate::progress::{Progress, Recheck};
 
 /// Changed journals per pass.
-const CHANGES_PER_PASS: usize = 20_000;
+const CHANGES_PER_PASS: usize = 10_000;
 
 /// The pause after a pass over the feed is this multiple of its duration, within these bounds, but never
 /// shorter than the pass.
@@ -237,7 +237,9 @@ impl Task {
         if let Some(recheck) = self.progress.recheck.take_if(|recheck| recheck.due <= now) {
             return Ok(Some(Walk::new(Purpose::Recheck, Days::between(recheck.from, now))));
         }
-        let day = self.progress.next_night.max(day_of(Time(now.0.saturating_sub(RETENTION))));
+        // A day in the future was stored by a node whose clock was wrong.
+        let day = self.progress.next_night.clamp(day_of(Time(now.0.saturating_sub(RETENTION))), day_of(now));
+        self.progress.next_night = day;
         let is_followed = self.progress.cursor.time() >= Days::one(day).end();
         if !is_followed
             || night_after(day, self.source.center().report_zone()).is_none_or(|night| now < night)
