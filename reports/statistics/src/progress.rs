@@ -113,10 +113,12 @@ impl Progress {
         Ok(load(rows, JOB).await?.and_then(|value| Self::decode(&value).ok()))
     }
 
+    /// The purpose of the walk that is under way.
     pub fn purpose(&self) -> Option<Purpose> {
         self.walk.as_ref().map(|walk| walk.purpose)
     }
 
+    /// The write of this row.
     pub fn mutation(&self) -> Mutation {
         let mut value = vec![VERSION];
         let Recheck { due, from } = self.recheck.unwrap_or(Recheck { due: Time(0), from: Time(0) });

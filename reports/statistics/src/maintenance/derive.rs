@@ -71,12 +71,14 @@ impl Target {
     }
 }
 
+/// Interval rows of one journal.
+type EncodedRows = Vec<(Quarter, Bytes)>;
+
 /// The writes for one journal.
 #[derive(Debug)]
 pub(super) struct Update {
     pub id: JournalId,
-    /// Encoded interval rows.
-    pub rows: Vec<(Quarter, Bytes)>,
+    pub rows: EncodedRows,
     /// The pass sets its timestamp.
     pub summary: Option<StoredSummary>,
 }
@@ -96,6 +98,7 @@ pub(super) enum Events {
 }
 
 impl Events {
+    /// The seq of the last event.
     pub fn last(&self) -> Seq {
         Seq(match self {
             Self::Conversation(_, events) => events.len(),
@@ -128,6 +131,7 @@ pub(super) struct Deriver {
 }
 
 impl Deriver {
+    /// It reads earlier configuration versions only when a former agent needs them.
     pub fn new(source: Arc<dyn JournalSource>) -> Self {
         Self { source, former: Mutex::default() }
     }
@@ -171,7 +175,7 @@ impl Deriver {
         &self,
         target: &Target,
         previous: Option<&StoredSummary>,
-    ) -> Result<Option<(StoredSummary, Vec<(Quarter, Bytes)>)>, SourceError> {
+    ) -> Result<Option<(StoredSummary, EncodedRows)>, SourceError> {
         let Some((events, state)) = self.events(&target.id).await? else { return Ok(None) };
         let mut until = previous.map_or(Time(0), |previous| previous.until);
         if let Reason::Changed(change) = &target.reason {
@@ -197,6 +201,7 @@ impl Deriver {
         Ok(Some((StoredSummary { summary, seq, state, definition, config, until, stamp: 0, hashes }, rows)))
     }
 
+    /// A journal's events, and whether it is open or archived; `None` if it does not exist.
     pub async fn events(&self, id: &JournalId) -> Result<Option<(Events, ChangeState)>, SourceError> {
         let state = |is_archived| if is_archived { ChangeState::Archived } else { ChangeState::Open };
         Ok(match id {

@@ -31,6 +31,7 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(10);
 pub(super) struct Backoff(Duration);
 
 impl Backoff {
+    /// Starts with the shortest pause.
     pub const fn new() -> Self {
         Self(FIRST_PAUSE)
     }
@@ -67,6 +68,7 @@ pub(super) struct Writer {
 }
 
 impl Writer {
+    /// The writer of one lease. It assumes that nothing else changes rollups.
     pub fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, lease: Arc<dyn Lease>) -> Self {
         Self { rows, runtime, lease, today: None }
     }

@@ -60,7 +60,7 @@ pub async fn request_rebuild(
     if unfinished.len() >= REBUILDS_MAX {
         return Err(RebuildError::TooMany);
     }
-    let id = runtime.now().0 << RANDOM_BITS | (runtime.random() % (1 << RANDOM_BITS)) as u64;
+    let id = (runtime.now().0 << RANDOM_BITS) | (runtime.random() % (1 << RANDOM_BITS)) as u64;
     let value = [days.first.0.to_be_bytes(), days.last.0.to_be_bytes()].concat().into();
     let put = Mutation::Put {
         table: Table::Statistics,

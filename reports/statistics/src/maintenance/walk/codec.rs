@@ -13,6 +13,7 @@ const VERSION: u8 = 1;
 const INVALID: DecodeError = DecodeError("the position of a walk is damaged");
 
 impl Walk {
+    /// A version byte, the purpose, the phase, and then numbers and the key within the phase.
     pub fn encode(&self) -> Vec<u8> {
         let (purpose, request) = match self.purpose {
             Purpose::Backfill => (b'b', 0),

@@ -119,6 +119,7 @@ pub struct WalkProgress {
 }
 
 impl Walk {
+    /// A walk before its first step.
     pub fn new(purpose: Purpose, days: Days) -> Self {
         let conversations = ListWalk::between(List::Records, days.start(), days.end().moved(-1));
         let (position, summed) = match purpose {
@@ -148,6 +149,7 @@ impl Walk {
         }
     }
 
+    /// Describes the next step.
     pub fn progress(&self) -> WalkProgress {
         let activity = match &self.position {
             Position::Conversations(list) => {
