@@ -31,6 +31,9 @@ def tour(listeners):
     until("the history", lambda: len(staff.request(f"GET {path}/history", KEY).json()["entries"]) == 2)
     assert staff.request("GET /v1/contacts?q=cora", KEY).json()["contacts"]
     staff.request(f"GET /v1/records?contact_id={contact}", KEY)
+    since = staff.request("GET /v1/records?changed_since=2100-01-01", KEY).json()["next_changed_since"]
+    until("the changes", lambda: staff.request(f"GET /v1/records?changed_since={since}", KEY).json()["records"])
+    staff.request("GET /v1/records?changed_since=2020-01-01", KEY, 410)
     staff.request(f"GET /v1/sessions/{session}/events", KEY)
     search(staff, session)
     note = staff.request(f"POST {path}/notes", KEY, json={"text": "Prefers email"}).json()["note_id"]

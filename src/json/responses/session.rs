@@ -226,9 +226,19 @@ pub struct RecordHead<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, value_type = Option<Vec<Snippet>>)]
     snippets: Option<&'a [Snippet]>,
+    /// With `changed_since`: it has events up to at least this number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    seq: Option<u64>,
 }
 
 impl<'a> RecordHead<'a> {
+    /// Adds the number of the record's last known event.
+    #[must_use]
+    pub fn with_seq(self, seq: crate::types::Seq) -> Self {
+        Self { seq: Some(seq.0), ..self }
+    }
+
     /// Adds the stamp of the record's link.
     #[must_use]
     pub fn with_stamp(self, stamp: Option<u128>) -> Self {
@@ -267,6 +277,7 @@ impl<'a> RecordHead<'a> {
             thread: head.thread.map(|thread| thread.to_string()),
             channel: head.channel.as_deref(),
             snippets: None,
+            seq: None,
         }
     }
 }

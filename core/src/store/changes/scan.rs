@@ -30,10 +30,10 @@ impl FeedScan {
         Self { from: time_key(from), until }
     }
 
-    /// Continues after a change that an earlier scan returned.
+    /// The rows from a change that an earlier scan returned.
     #[must_use]
-    pub fn after(change: &Change, until: Time) -> Self {
-        Self { from: successor(&change.key()), until }
+    pub fn starting_with(change: &Change, until: Time) -> Self {
+        Self { from: change.key(), until }
     }
 
     /// Continues at a [`Self::position`]; `None` if the bytes are not one.

@@ -1,6 +1,7 @@
 //! Records of conversations, including open ones. Agents see the records that they took part in, and
 //! supervisors all records of their units.
 
+mod changed;
 pub mod contact_links;
 pub mod related_sessions;
 mod search;
@@ -61,7 +62,7 @@ pub(super) fn routes() -> Routes {
 }
 
 /// A page of records.
-#[derive(Serialize, ToSchema)]
+#[derive(Default, Serialize, ToSchema)]
 struct RecordList<'a> {
     records: Vec<RecordHead<'a>>,
     /// The `cursor` of the next page; null on the last one.
@@ -75,6 +76,14 @@ struct RecordList<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     complete_from: Option<Moment>,
+    /// With `changed_since`: the conversations that were erased.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    erased: Option<Vec<changed::ErasedRecord>>,
+    /// With `changed_since`, on the last page: its value for the next poll.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    next_changed_since: Option<Moment>,
 }
 
 /// List records, newest first
@@ -96,6 +105,9 @@ struct RecordList<'a> {
 ///
 /// `through` names a conversation that the caller holds or is offered, and lists the same customer's others:
 /// those with the same identifying attribute, or with `contact_id` those of its contact.
+///
+/// `changed_since` lists the conversations that changed from that time on, oldest change first, each with its
+/// `seq`. It returns only JSON, and cannot be combined with `contact_id`, `through`, `q` or its further filters.
 #[utoipa::path(get, path = "/v1/records", tag = "records",
     params(("from" = Option<String>, Query), ("to" = Option<String>, Query), ("agent" = Option<String>, Query),
         ("service" = Option<String>, Query), ("queue" = Option<String>, Query), ("disposition" = Option<String>, Query),
@@ -104,16 +116,22 @@ struct RecordList<'a> {
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query), ("contact_id" = Option<String>, Query),
         ("undelivered" = Option<String>, Query), ("q" = Option<String>, Query), ("channel" = Option<String>, Query),
         ("data.KEY" = Option<String>, Query), ("tag" = Option<Vec<String>>, Query),
-        ("missed_deadline" = Option<String>, Query), ("zone" = Option<String>, Query)),
+        ("missed_deadline" = Option<String>, Query), ("zone" = Option<String>, Query),
+        ("changed_since" = Option<String>, Query)),
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))),
-        (status = 409, description = "level_too_low"), (status = 503, description = "search_unavailable")))]
+        (status = 409, description = "level_too_low"), (status = 410, description = "changes_expired"),
+        (status = 503, description = "search_unavailable")))]
 async fn list(
     shared: SharedState,
     router: StaffBackend,
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
+    if changed::is_requested(&params) {
+        let query = query(&shared.router.center(), &caller, &params)?;
+        return changed::list(&*router.0, &caller.who, &query, &params).await;
+    }
     let criteria = Criteria::parse(&shared.router.center(), &params)?;
     let (is_search, units) = (criteria.needs_index(), caller.who.units.join(","));
     let response = respond(&shared.0, router.0, &caller, &params, criteria).await;
@@ -299,6 +317,7 @@ fn json_page(Listed { page, snippets, coverage }: &Listed, stamps: &BTreeMap<Ses
         cursor: page.cursor.as_deref(),
         total: coverage.map(|coverage| coverage.total),
         complete_from: coverage.and_then(|coverage| coverage.complete_from),
+        ..RecordList::default()
     };
     Json(list).into_response()
 }

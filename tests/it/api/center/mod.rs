@@ -2,6 +2,7 @@
 
 mod asynchronous;
 mod capacity;
+mod changes;
 mod collaboration;
 mod contacts;
 mod edge_rights;

@@ -1,0 +1,196 @@
+//! `GET /v1/records?changed_since=`: the conversations that the change feed names, oldest change first.
+
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+
+use axum::Json;
+use axum::response::{IntoResponse, Response};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use futures_util::future::try_join_all;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::RecordList;
+use super::contact_links::link_page;
+use crate::edge::http::Params;
+use crate::edge::staff::contacts::errors::unavailable;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::session::RecordHead;
+use crate::json::time::Moment;
+use crate::limits::PAGE_RECORDS;
+use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use crate::shard::record_matches;
+use crate::store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
+use crate::store::rows::Rows;
+use crate::types::{JournalId, SessionId, Time};
+
+const NAME: &str = "changed_since";
+
+/// Parameters that select another list.
+const EXCLUDED: [&str; 6] = ["q", "channel", "tag", "missed_deadline", "contact_id", "through"];
+
+/// The most reads of the feed for one page. Each covers up to a day, and up to `ROWS_PER_READ` rows.
+const READS: usize = 8;
+const ROWS_PER_READ: usize = 1_000;
+
+/// Heads that are read at the same time.
+const CONCURRENT_READS: usize = 32;
+
+/// A conversation whose record was erased.
+#[derive(Serialize, ToSchema)]
+pub(super) struct ErasedRecord {
+    session: String,
+    /// Always `erased`.
+    state: &'static str,
+}
+
+/// A position in the list. All pages end at the time of the first, so that `next_changed_since` also covers
+/// the rows that were stored late behind an earlier page.
+struct Position {
+    until: Time,
+    scan: FeedScan,
+}
+
+impl Position {
+    fn parse(cursor: &str) -> Option<Self> {
+        let bytes = URL_SAFE_NO_PAD.decode(cursor).ok()?;
+        let (until, key) = bytes.split_first_chunk()?;
+        let until = Time(u64::from_be_bytes(*until));
+        Some(Self { until, scan: FeedScan::resume(key, until)? })
+    }
+
+    fn cursor(&self) -> String {
+        URL_SAFE_NO_PAD.encode([&self.until.0.to_be_bytes()[..], self.scan.position()].concat())
+    }
+
+    /// The next conversations of these units, up to `limit`, each with its merged changes.
+    async fn advance(
+        &mut self,
+        rows: &dyn Rows,
+        units: &[String],
+        limit: usize,
+    ) -> Result<Vec<(SessionId, Change)>, Problem> {
+        let (mut found, mut places) =
+            (Vec::<(SessionId, Change)>::new(), BTreeMap::<SessionId, usize>::new());
+        for _ in 0..READS {
+            for change in self.scan.next(rows, ROWS_PER_READ).await.map_err(unavailable)? {
+                let Subject::Journal(JournalId::Session(id)) = change.subject else { continue };
+                match places.entry(id) {
+                    _ if !units.contains(&change.unit) => {}
+                    Entry::Occupied(place) => found[*place.get()].1.merge(change),
+                    Entry::Vacant(_) if found.len() >= limit => {
+                        self.scan = FeedScan::starting_with(&change, self.until);
+                        return Ok(found);
+                    }
+                    Entry::Vacant(place) => {
+                        place.insert(found.len());
+                        found.push((id, change));
+                    }
+                }
+            }
+        }
+        Ok(found)
+    }
+}
+
+/// Whether a request asks for this list.
+pub(super) fn is_requested(params: &Params) -> bool {
+    params.text(NAME).is_some()
+}
+
+/// One page. The query's filters apply to each conversation's current head.
+pub(super) async fn list(
+    router: &dyn StaffRouter,
+    who: &Principal,
+    query: &RecordQuery,
+    params: &Params,
+) -> Result<Response, Problem> {
+    reject_combinations(params)?;
+    let journals = router.journals();
+    let now = journals.runtime().now();
+    let since = params.time(NAME)?.unwrap_or(now);
+    let start = feed_start(router, now).await?;
+    let first = || Position { until: now.plus(1), scan: FeedScan::new(since, now.plus(1)) };
+    let resumed = params.text("cursor").map(Position::parse);
+    if matches!(resumed, Some(None)) {
+        params.ignore("cursor");
+    }
+    let mut position = resumed.flatten().unwrap_or_else(first);
+    if position.scan.reached() < start {
+        let detail = format!("Changes are available from {} on.", Moment(start));
+        return Err(Problem::field(Code::ChangesExpired, NAME, detail));
+    }
+    let (max, default) = PAGE_RECORDS;
+    let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
+    let changes = position.advance(&*journals.rows(), &who.units, limit).await?;
+    let (erased, changed): (Vec<_>, Vec<_>) =
+        changes.into_iter().partition(|(_, change)| change.state == ChangeState::Erased);
+    let mut page = heads(router, &changed).await?;
+    page.heads.retain(|(_, head)| record_matches(query, who, head));
+    let stamps = link_page(router, &mut page).await?;
+    let records = page
+        .heads
+        .iter()
+        .map(|(id, head)| RecordHead::new(*id, head).with_stamp(stamps.get(id).copied()).with_seq(head.seq));
+    // An agent's list always has the `agent` filter, which cannot be checked without a head.
+    let erased = erased.iter().filter(|_| query.agent.is_none());
+    let erased = erased.map(|(id, _)| ErasedRecord { session: id.to_string(), state: "erased" });
+    let cursor = (!position.scan.is_finished()).then(|| position.cursor());
+    let next = FeedCursor::starting(position.until).time().max(start);
+    let list = RecordList {
+        records: records.collect(),
+        cursor: cursor.as_deref(),
+        erased: Some(erased.collect()),
+        next_changed_since: cursor.is_none().then_some(Moment(next)),
+        ..RecordList::default()
+    };
+    Ok(Json(list).into_response())
+}
+
+fn reject_combinations(params: &Params) -> Result<(), Problem> {
+    let is_csv = params.choice("format", &[("json", false), ("csv", true)])? == Some(true);
+    let other = EXCLUDED.into_iter().find(|name| params.text(name).is_some());
+    let other = other.or(params.below("data.").next().map(|_| "data.KEY")).or(is_csv.then_some("format=csv"));
+    other.map_or(Ok(()), |other| {
+        Err(Problem::field(
+            Code::MalformedQuery,
+            NAME,
+            format!("`{NAME}` cannot be combined with `{other}`."),
+        ))
+    })
+}
+
+/// The time from which the feed is complete.
+async fn feed_start(router: &dyn StaffRouter, now: Time) -> Result<Time, Problem> {
+    let center = router.center();
+    if center.level < changes::LEVEL {
+        let detail =
+            "`changed_since` requires storage level 3. Add a `[reports]` section to the configuration.";
+        return Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() });
+    }
+    // The contact directory records in which version the level was raised, and by when all nodes knew it.
+    let raised = match router.contacts().backfill().await.map_err(unavailable)? {
+        Some(backfill) if backfill.config > 1 => backfill.until,
+        None if center.version > 1 => return Err(Code::Unknown.into()),
+        Some(_) | None => Time(0),
+    };
+    Ok(raised.max(Time(now.0.saturating_sub(changes::RETENTION))))
+}
+
+/// The stored heads. Messages alone do not rewrite a head, so each takes its change's seq if that is higher.
+async fn heads(router: &dyn StaffRouter, changed: &[(SessionId, Change)]) -> Result<RecordPage, Problem> {
+    let (reader, mut page) = (router.contacts(), RecordPage::default());
+    for chunk in changed.chunks(CONCURRENT_READS) {
+        let mut reads = Vec::with_capacity(chunk.len());
+        for (id, _) in chunk {
+            reads.push(reader.head(*id));
+        }
+        for ((id, change), head) in chunk.iter().zip(try_join_all(reads).await.map_err(unavailable)?) {
+            let Some(mut head) = head else { continue };
+            head.seq = head.seq.max(change.seq);
+            page.heads.push((*id, head));
+        }
+    }
+    Ok(page)
+}

@@ -1,0 +1,121 @@
+//! `GET /v1/records?changed_since=`.
+
+use serde_json::{Value, json};
+
+use crate::support::http::Answer;
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+const OTHER_UNIT: &str = r#"
+[unit.elsewhere]
+title = "Elsewhere"
+[queue.elsewhere]
+unit = "elsewhere"
+[service.elsewhere]
+unit = "elsewhere"
+queue = "elsewhere"
+"#;
+
+async fn start() -> Node {
+    let center = center();
+    let password = center.lines().find(|line| line.starts_with("password")).expect("a password");
+    let staff = [("otto", "supervisor", "elsewhere"), ("ada", "admin", "demo")].map(|(name, role, unit)| {
+        format!("[agent.{name}]\nnick = '{name}'\nunits = ['{unit}']\nroles = ['{role}']\n{password}\n")
+    });
+    Plan::new().center(&format!("{center}{OTHER_UNIT}{}", staff.concat())).start().await
+}
+
+async fn changed(caller: &Agent, query: &str) -> Answer {
+    caller.ask("GET", &format!("/v1/records?changed_since={query}")).send().await
+}
+
+/// A time two minutes ago, which a request for the future returns.
+async fn recently(caller: &Agent) -> String {
+    let page = changed(caller, "2100-01-01").await.good();
+    assert_eq!((&page["records"], &page["erased"], &page["cursor"]), (&json!([]), &json!([]), &Value::Null));
+    page["next_changed_since"].as_str().expect("a time").to_owned()
+}
+
+/// The records of all pages.
+async fn all(caller: &Agent, query: &str) -> Vec<Value> {
+    let (mut records, mut cursor) = (Vec::new(), String::new());
+    loop {
+        let page = changed(caller, &format!("{query}&cursor={cursor}")).await.good();
+        records.extend(page["records"].as_array().expect("records").iter().cloned());
+        assert_eq!(page["next_changed_since"].is_string(), page["cursor"].is_null());
+        let Some(next) = page["cursor"].as_str() else { return records };
+        cursor = next.to_owned();
+    }
+}
+
+async fn sessions(caller: &Agent, query: &str) -> Vec<String> {
+    let records = all(caller, query).await;
+    records.iter().map(|record| record["session"].as_str().expect("an id").to_owned()).collect()
+}
+
+async fn listed(caller: &Agent, since: &str, session: &str) {
+    until("the change", || async {
+        sessions(caller, since).await.iter().any(|id| id == session).then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them() {
+    let mut node = start().await;
+    let key = Agent::with_token(&node, KEY);
+    let since = recently(&key).await;
+    let (ann, otto) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "otto").await);
+    let mut socket = ann.ready().await;
+    let served = Customer::create(&node, "support").await;
+    ann.accept(&mut socket, &served.session).await;
+    listed(&ann, &since, &served.session).await;
+    let foreign = Customer::create(&node, "elsewhere").await;
+    let left = Customer::create(&node, "support").await;
+    left.send("m1", "Hello").await.good();
+    left.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
+    let closed =
+        until("the closed record", || async { all(&key, &format!("{since}&state=closed")).await.pop() });
+    let closed = closed.await;
+    let summary = key.ask("GET", &format!("/v1/sessions/{}", left.session)).send().await.good();
+    assert_eq!((&closed["session"], &closed["seq"]), (&json!(left.session), &summary["seq"]));
+    listed(&otto, &since, &foreign.session).await;
+
+    let both = [served.session.as_str(), &left.session];
+    assert_eq!(sessions(&key, &since).await, both);
+    let paged = sessions(&key, &format!("{since}&limit=1")).await;
+    assert!(paged[0] == both[0] && paged.contains(&left.session), "{paged:?}");
+    assert_eq!(sessions(&ann, &since).await, [both[0]]);
+    assert_eq!(sessions(&otto, &since).await, [foreign.session.as_str()]);
+    assert_eq!(sessions(&Agent::sign_in(&node, "ada").await, &since).await, [""; 0]);
+    assert_eq!(changed(&ann, &format!("{since}&agent=ben")).await.code(), "not_allowed");
+    assert_eq!(changed(&Agent::with_token(&node, &left.token), &since).await.status, 401);
+
+    node.kill();
+    node.start_again().await;
+    let key = Agent::with_token(&node, KEY);
+    assert_eq!(sessions(&key, &since).await, both);
+    assert_eq!(changed(&key, "2020-01-01").await.code(), "changes_expired");
+    assert_eq!(changed(&key, "yesterday").await.code(), "malformed_query");
+    for other in ["format=csv", "q=hello", "through=x", "contact_id=x", "data.plan=gold"] {
+        let rejected = changed(&key, &format!("{since}&{other}")).await;
+        assert!(rejected.status == 400 && rejected.text.contains("cannot be combined"), "{other}");
+    }
+}
+
+#[tokio::test]
+async fn the_feed_of_an_upgraded_store_starts_when_the_level_is_raised() {
+    let node = Plan::new().at_level_2().start().await;
+    let key = Agent::with_token(&node, KEY);
+    let before = Customer::create(&node, "support").await.events().await[0]["at"].clone();
+    let before = before.as_str().expect("a time");
+    assert_eq!(changed(&key, before).await.code(), "level_too_low");
+    let active = node.admin("GET", "/v1/config").send().await;
+    let raised = format!("{}\n[reports]\n", active.text);
+    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
+    until("the feed's start", || async { (changed(&key, before).await.status == 410).then_some(()) }).await;
+    let since = recently(&key).await;
+    assert!(since.as_str() > before, "{since}");
+    assert_eq!(changed(&key, &since).await.status, 200);
+}
