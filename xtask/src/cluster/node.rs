@@ -40,7 +40,8 @@ impl Node<'_> {
         self.plan.folder.join(self.slot.name())
     }
 
-    fn data(self) -> PathBuf {
+    /// Its data directory.
+    pub fn data(self) -> PathBuf {
         self.folder().join("data")
     }
 

@@ -37,6 +37,11 @@ impl Store {
         Self { points, datacenter, keyspace: format!("{PREFIX}{name}"), servers, started: None }
     }
 
+    /// The embedded store, which only a single node can use.
+    pub fn embedded() -> Self {
+        Self::at(String::new(), 0, "embedded")
+    }
+
     /// On servers that somebody names, if somebody does.
     pub fn named(name: &str) -> Option<Self> {
         let points = named()?;
@@ -96,8 +101,11 @@ impl Store {
     }
 
     /// What a node is told of it.
-    pub fn variables(&self) -> [(&'static str, String); 4] {
-        [
+    pub fn variables(&self) -> Vec<(&'static str, String)> {
+        if self.servers == 0 {
+            return Vec::new();
+        }
+        vec![
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", self.points.clone()),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", self.datacenter.clone()),

@@ -9,6 +9,7 @@ pub mod nemesis;
 pub mod observe;
 pub mod play;
 pub mod report;
+mod reports;
 mod scenario;
 pub mod scene;
 mod silent;
@@ -41,6 +42,8 @@ enum What {
     Takeover(Takeover),
     /// Verify messaging channels and event webhooks while nodes are killed and providers misbehave
     Channels(channels::Args),
+    /// Verify reports, exports and search after conversations during which nodes were killed
+    Reports(reports::Args),
     /// Run `holdfast drill` as an operator would
     Shipped(crate::test::drill::Args),
 }
@@ -117,6 +120,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Takeover(args) => takeover(args)?,
         What::Channels(args) => channels::run(args)?,
+        What::Reports(args) => reports::run(args)?,
         What::Shipped(args) => return crate::test::drill::run(args),
     };
     if report.is_missed() {

@@ -25,6 +25,12 @@ pub fn shard(id: &str) -> Option<usize> {
     usize::try_from(xxh3_64(&bytes) % SHARDS as u64).ok()
 }
 
+/// The shard whose owner runs the contact directory and the maintenance task.
+#[must_use]
+pub fn directory_shard() -> usize {
+    (xxh3_64(b"contacts") % SHARDS as u64) as usize
+}
+
 /// A request that was rejected, had to be retried, or got no response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Failure {

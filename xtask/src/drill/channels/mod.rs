@@ -1,7 +1,7 @@
 //! `cargo xtask drill channels`: customers write on every channel while nodes are killed and the providers
 //! misbehave. The journals are then compared with what the phones and a webhook consumer received.
 
-mod staff;
+pub(super) mod staff;
 mod traffic;
 mod verdict;
 
@@ -181,10 +181,10 @@ fn collect(simulator: &Simulator, staff: &Staff, sent: Sent) -> anyhow::Result<E
     Ok(evidence)
 }
 
-fn items(value: &Value) -> &[Value] {
+pub(super) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-fn text(value: &Value) -> &str {
+pub(super) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }

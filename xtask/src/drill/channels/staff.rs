@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::{items, text};
 use crate::bench::machine::{now, pause};
-use crate::bench::server::http::Client;
+use crate::bench::server::http::{Answer, Client};
 
 /// The longest outage that a request survives.
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -27,15 +27,19 @@ impl Staff {
 
     /// The status and body of the first response that is not a temporary error.
     pub fn request(&self, path: &str, body: Option<&Value>) -> anyhow::Result<(u16, Value)> {
+        let answer = self.send(path, ("authorization", &format!("Bearer {}", self.key)), body)?;
+        Ok((answer.status, serde_json::from_str(&answer.body).unwrap_or_default()))
+    }
+
+    /// The same with this header in place of the key, and with the body as text.
+    pub fn send(&self, path: &str, header: (&str, &str), body: Option<&Value>) -> anyhow::Result<Answer> {
         let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(Value::to_string));
         let began = now();
         loop {
             let node = self.nodes[self.next.fetch_add(1, Ordering::Relaxed) % self.nodes.len()];
-            let ask = |mut client: Client| client.ask(method, path, (Some(&self.key), body.as_deref()));
+            let ask = |mut client: Client| client.ask_with(method, path, (&[header], body.as_deref()));
             let failure = match Client::connect(node).and_then(ask) {
-                Ok(answer) if answer.status < 500 && answer.status != 429 => {
-                    return Ok((answer.status, serde_json::from_str(&answer.body).unwrap_or_default()));
-                }
+                Ok(answer) if answer.status < 500 && answer.status != 429 => return Ok(answer),
                 Ok(answer) => answer.body,
                 Err(error) => error.to_string(),
             };
@@ -47,6 +51,12 @@ impl Staff {
     pub fn get(&self, path: &str) -> anyhow::Result<Value> {
         let (status, body) = self.request(path, None)?;
         ensure!(status == 200, "GET {path}: {status} {body}");
+        Ok(body)
+    }
+
+    pub fn post(&self, path: &str, body: &Value) -> anyhow::Result<Value> {
+        let (status, body) = self.request(path, Some(body))?;
+        ensure!(status < 300, "POST {path}: {status} {body}");
         Ok(body)
     }
 

@@ -1,0 +1,165 @@
+//! Compares the reports with the drill's counts, and their formats with each other.
+
+use std::collections::BTreeMap;
+use std::process::Command;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use serde_json::Value;
+
+use super::traffic::{METRICS, Tally};
+use super::{SUPERVISOR, expect_none};
+use crate::bench::machine::{now, pause};
+use crate::bench::report::Report;
+use crate::cluster::plan::Plan;
+use crate::drill::channels::staff::Staff;
+use crate::drill::channels::{items, text};
+use crate::load::center::PASSWORD;
+use crate::step;
+
+/// The longest wait for the reports to catch up. It includes the feed's second reading.
+const CATCH_UP: Duration = Duration::from_secs(180);
+/// The longest time of one external comparison.
+const SCRIPT: Duration = Duration::from_secs(300);
+
+pub struct Figures<'a> {
+    pub plan: &'a Plan,
+    pub staff: &'a Staff,
+    pub key: &'a str,
+    pub tally: &'a Tally,
+}
+
+impl Figures<'_> {
+    /// The first and the last day.
+    fn days(&self) -> [&str; 2] {
+        [self.tally.days.first(), self.tally.days.last()].map(|day| day.map_or("", String::as_str))
+    }
+
+    fn path(&self) -> String {
+        let [from, to] = self.days();
+        format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=service")
+    }
+
+    pub fn judge(&self, report: &mut Report) -> anyhow::Result<()> {
+        eprintln!("--- compare the reports with the drill's counts");
+        let began = now();
+        let json = self.wait_until_stable()?;
+        report.headline("reports final after", began.elapsed().as_secs_f64(), "s");
+        expect_none(report, "API against the drill's counts", &self.differences(&json));
+        let total = &json["total"]["metrics"];
+        report.note(METRICS.map(|metric| format!("{metric} {}", total[metric])).join(", "));
+
+        let authorization = format!("Bearer {}", self.key);
+        let csv = self.staff.send(
+            &format!("{}&format=csv", self.path()),
+            ("authorization", &authorization),
+            None,
+        )?;
+        ensure!(csv.status == 200, "the CSV report failed: {} {}", csv.status, csv.body);
+        expect_none(report, "CSV against the API", &csv_differences(&csv.body, &json)?);
+
+        let [from, to] = self.days();
+        let mut check = Command::new(&self.plan.binary);
+        check.args(["statistics", "check", "--from", from, "--to", to]).env("HOLDFAST_KEY", self.key);
+        check.env("HOLDFAST_OPS_URL", format!("http://{}", self.plan.nodes[0].ops()));
+        run(report, "holdfast statistics check", &mut check);
+        Ok(())
+    }
+
+    /// The scripts that compare the API with DuckDB's sums over the Parquet export, and with the report page.
+    pub fn run_scripts(&self, report: &mut Report) {
+        let (url, days) = (format!("http://{}", self.plan.nodes[0].staff()), self.days());
+        let mut duckdb = Command::new(step::root().join("tests/interop/reports/run.sh"));
+        run(report, "DuckDB against the API", duckdb.args([&url, self.key]).args(days).arg("UTC"));
+        let mut page = Command::new("node");
+        page.args(["reports/compare.mjs", &url, SUPERVISOR, PASSWORD]).args(days).arg("UTC");
+        run(report, "the page against the API", page.current_dir(step::root().join("tests/browser")));
+    }
+
+    /// The report, once it has the expected counts and another pass has changed no figure, or else at the end
+    /// of the wait. Agent time is not predicted, but must be final for the other comparisons.
+    fn wait_until_stable(&self) -> anyhow::Result<Value> {
+        let (began, mut previous) = (now(), (Value::Null, Value::Null));
+        loop {
+            let json = self.staff.get(&self.path())?;
+            let agents = self.staff.get(&self.path().replace("of=service", "of=agent"))?;
+            let differences = self.differences(&json).len();
+            let is_later = json["as_of"] != previous.0;
+            let is_stable = is_later && agents["rows"] == previous.1;
+            if (differences == 0 && is_stable) || began.elapsed() > CATCH_UP {
+                return Ok(json);
+            }
+            if is_later {
+                eprintln!("    as of {}: {differences} counts differ", text(&json["as_of"]));
+                previous = (json["as_of"].clone(), agents["rows"].clone());
+            }
+            pause(Duration::from_secs(1));
+        }
+    }
+
+    fn differences(&self, json: &Value) -> Vec<String> {
+        let mut expected = BTreeMap::<(&str, &str), u64>::new();
+        for ((service, metric), count) in &self.tally.counts {
+            expected.insert((service, metric), *count);
+            *expected.entry(("total", metric)).or_default() += count;
+        }
+        let rows = items(&json["rows"]).iter().map(|row| (text(&row["id"]), &row["metrics"]));
+        let mut found = Vec::new();
+        for (name, metrics) in [("total", &json["total"]["metrics"])].into_iter().chain(rows) {
+            for metric in METRICS {
+                let count = expected.remove(&(name, metric)).unwrap_or(0);
+                if metrics[metric] != count {
+                    found.push(format!("{name} has {metric} {} instead of {count}", metrics[metric]));
+                }
+            }
+        }
+        found.extend(expected.keys().map(|(name, metric)| format!("{name} has no {metric}")));
+        found
+    }
+}
+
+/// Compares every metric. No cell of this report needs quotes.
+fn csv_differences(csv: &str, json: &Value) -> anyhow::Result<Vec<String>> {
+    let mut lines = csv.lines().map(|line| line.split(',').collect::<Vec<_>>());
+    let header = lines.next().context("the CSV report is empty")?;
+    let (lines, rows) = (lines.collect::<Vec<_>>(), items(&json["rows"]));
+    let mut found = Vec::new();
+    if lines.len() != rows.len() {
+        found.push(format!("{} lines for {} rows", lines.len(), rows.len()));
+    }
+    for (line, row) in lines.into_iter().zip(rows) {
+        let cells: BTreeMap<_, _> = header.iter().copied().zip(line).collect();
+        for (metric, value) in row["metrics"].as_object().context("a row has no metrics")? {
+            let cell = cells.get(metric.as_str());
+            if cell.map(|cell| cell.parse::<f64>().ok()) != Some(value.as_f64()) {
+                found.push(format!("{} has {metric} {cell:?} instead of {value}", row["id"]));
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Runs a comparison that fails if it finds a difference.
+fn run(report: &mut Report, name: &str, command: &mut Command) {
+    let failure = step::run_within(name, command, SCRIPT).err().map(|error| format!("{error:#}"));
+    expect_none(report, name, failure.as_slice());
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_wrong_missing_or_invented_cell_is_a_difference() {
+        let json = json!({"rows": [{"id": "a", "metrics": {"offered": 3, "asa": null}}]});
+        let count = |csv| csv_differences(csv, &json).unwrap().len();
+        assert_eq!(count("service,offered,asa\r\na,3,\r\n"), 0);
+        for csv in
+            ["service,offered,asa\na,4,", "service,offered,asa\na,3,0", "service,offered\na,3", "service"]
+        {
+            assert_eq!(count(csv), 1, "{csv}");
+        }
+    }
+}

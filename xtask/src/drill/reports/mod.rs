@@ -1,0 +1,167 @@
+//! `cargo xtask drill reports`: scripted conversations run while nodes are killed. Reports must then equal the
+//! drill's own counts in every format, and search must survive the loss of an index.
+
+mod figures;
+mod search;
+mod traffic;
+
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use holdfast_pauses::history::directory_shard;
+
+use super::channels::staff::Staff;
+use super::observe::owners::Owners;
+use super::{folder, stage};
+use crate::bench::machine::{now, pause};
+use crate::bench::report::{Bound, Report};
+use crate::cluster::store::Store;
+use crate::cluster::whole::{Cluster, Guard};
+use crate::cluster::{Program, key, ready};
+use crate::load::center;
+use figures::Figures;
+use traffic::Traffic;
+
+const NODES: u8 = 3;
+/// The time that the cluster runs undisturbed between two kills.
+const CALM: Duration = Duration::from_secs(12);
+/// How long a killed node stays down.
+const DOWN: Duration = Duration::from_secs(3);
+/// The supervisor who opens the report page.
+const SUPERVISOR: &str = "supervisor";
+
+/// Nodes die while conversations are counted and indexed.
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "It needs Python and Chromium, and `npm ci` in tests/browser. The node logs are in target/drill/reports. To
+use an existing Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a figure differs or a search
+is incomplete.
+
+Examples:
+  cargo xtask drill reports
+  cargo xtask drill reports --embedded --conversations 100 --seconds 20 --debug"
+)]
+pub struct Args {
+    /// Number of conversations
+    #[arg(long, default_value_t = 2_000, value_name = "N", value_parser = clap::value_parser!(u32).range(10..=100_000))]
+    conversations: u32,
+    /// The time over which they start, if the cluster keeps up
+    #[arg(long, default_value_t = 120, value_parser = clap::value_parser!(u64).range(1..=86_400))]
+    seconds: u64,
+    /// Use one node with the embedded store instead of three with Cassandra
+    #[arg(long)]
+    embedded: bool,
+    /// Omit the comparisons with DuckDB and the report page
+    #[arg(long)]
+    skip_scripts: bool,
+    #[command(flatten)]
+    program: Program,
+}
+
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    let (began, binary, home) = (now(), args.program.get()?, folder().join("reports"));
+    std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
+    let length = Duration::from_secs(args.seconds);
+    let (store, _cassandra) =
+        if args.embedded { (Store::embedded(), None) } else { stage::store(1, length)? };
+    let file = home.join("center.toml");
+    let key = write_center(&binary, &file)?;
+    let guard = if args.embedded {
+        let mut plan = stage::draw(home.join("cluster"), (binary, store), 1)?;
+        plan.center = std::path::absolute(&file)?;
+        plan.keep()?;
+        let guard = Guard(Cluster::of(plan, true));
+        restart(&guard.0, 1)?;
+        guard
+    } else {
+        store.prepare(&binary, true)?;
+        stage::settle(stage::draw(home.join("cluster"), (binary, store), NODES)?, &file)?.0
+    };
+    let cluster = &guard.0;
+
+    let mut report = Report::new("reports");
+    let traffic = Traffic::new(&cluster.plan, args.conversations, length);
+    let tally = traffic.run_during(|| kill_nodes(cluster, &key, &traffic, &mut report))?;
+    report.headline("conversations", f64::from(args.conversations), "conversations");
+    let staff = Staff::new(cluster.plan.nodes.iter().map(|node| node.staff()).collect(), key.clone());
+    let figures = Figures { plan: &cluster.plan, staff: &staff, key: &key, tally: &tally };
+    figures.judge(&mut report)?;
+    if !args.skip_scripts {
+        figures.run_scripts(&mut report);
+    }
+    search::lose_index(cluster, &key, args.conversations, &mut report)?;
+    report.headline("duration", began.elapsed().as_secs_f64(), "s");
+    report.finish(&folder(), false)?;
+    Ok(report)
+}
+
+/// Returns the API key, which is a supervisor's and an admin's.
+fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String> {
+    let ((key, key_hash), password_hash) = (key::generate(binary)?, center::hash(binary)?);
+    let center = format!(
+        "[unit.drill]\ntitle = \"Drill\"\n\n\
+         [key.drill]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"drill\"]\nkey_sha256 = \"{key_hash}\"\n\n\
+         [agent.{SUPERVISOR}]\nnick = \"Supervisor\"\nunits = [\"drill\"]\nroles = [\"supervisor\"]\n\
+         password_hash = \"{password_hash}\"\n\n{}",
+        traffic::configuration(&password_hash)
+    );
+    std::fs::write(file, center)?;
+    Ok(key)
+}
+
+/// Kills nodes until the conversations are over. Every other kill, and the last, hits the maintenance task.
+fn kill_nodes(cluster: &Cluster, key: &str, traffic: &Traffic, report: &mut Report) -> anyhow::Result<()> {
+    let (began, nodes) = (now(), cluster.numbers());
+    let (mut kills, mut task_kills, mut is_last) = (0_u32, 0_u32, false);
+    while !is_last {
+        let calm = now();
+        while calm.elapsed() < CALM && !traffic.is_over() {
+            pause(Duration::from_millis(100));
+        }
+        is_last = traffic.is_over();
+        let task = maintenance_node(cluster, key)?;
+        let other =
+            nodes.iter().copied().cycle().skip(kills as usize).take(nodes.len()).find(|own| *own != task);
+        let victim = other.filter(|_| kills % 2 == 1 && !is_last).unwrap_or(task);
+        let role = if victim == task { ", which runs the maintenance task" } else { "" };
+        eprintln!("--- {} s, {}: kill node {victim}{role}", began.elapsed().as_secs(), traffic.progress());
+        cluster.node(victim)?.kill()?;
+        (kills, task_kills) = (kills + 1, task_kills + u32::from(victim == task));
+        pause(DOWN);
+        restart(cluster, victim)?;
+    }
+    report.headline("nodes killed", f64::from(kills), "kills");
+    report.bounded("maintenance task killed", f64::from(task_kills), ("kills", Bound::Least(2.0)));
+    Ok(())
+}
+
+fn maintenance_node(cluster: &Cluster, key: &str) -> anyhow::Result<u8> {
+    let [first, _, ..] = &cluster.plan.nodes[..] else { return Ok(1) };
+    // The shard may be moving to the node that was restarted last.
+    for _ in 0..100 {
+        if let Some(owner) = Owners::fetch(first.ops(), key)?.owner(directory_shard()) {
+            return Ok(owner);
+        }
+        pause(Duration::from_millis(100));
+    }
+    anyhow::bail!("the shard of the maintenance task has no owner")
+}
+
+/// Starts a node, and waits until all shards are served.
+fn restart(cluster: &Cluster, number: u8) -> anyhow::Result<()> {
+    if cluster.plan.nodes.len() == 1 {
+        cluster.start_founder(number)?;
+        return ready::first(cluster, number).map(drop);
+    }
+    cluster.start(number)?;
+    ready::at_work(cluster).map(drop)
+}
+
+/// Adds a figure that must be zero, and prints its first few items.
+fn expect_none(report: &mut Report, name: &str, found: &[String]) {
+    if !found.is_empty() {
+        report.note(format!("{name}: {}", found[..found.len().min(8)].join("; ")));
+    }
+    report.bounded(name, found.len() as f64, ("differences", Bound::Most(0.0)));
+}

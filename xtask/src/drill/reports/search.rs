@@ -1,0 +1,79 @@
+//! Deletes one node's search index, and searches on all nodes while it is rebuilt.
+
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+
+use super::traffic::WORD;
+use super::{expect_none, restart};
+use crate::bench::machine::{now, pause};
+use crate::bench::report::{Bound, Report};
+use crate::bench::server::http::get;
+use crate::cluster::node::Node;
+use crate::cluster::ready;
+use crate::cluster::whole::Cluster;
+
+/// The longest wait for an index to catch up or to be rebuilt.
+const PATIENCE: Duration = Duration::from_secs(180);
+/// What a node logs at the end of a rebuild.
+const COMPLETE: &str = "the search index is complete";
+
+pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report) -> anyhow::Result<()> {
+    eprintln!("--- search on every node");
+    let search_all = || cluster.nodes().filter_map(|node| search(node, key, total).err()).collect::<Vec<_>>();
+    let began = now();
+    while !search_all().is_empty() && began.elapsed() < PATIENCE {
+        pause(Duration::from_millis(500));
+    }
+    expect_none(report, "search against the drill's count", &search_all());
+
+    let (victim, has_peers) = (cluster.nodes().last().context("no node")?, cluster.plan.nodes.len() > 1);
+    eprintln!("--- delete the search index of node {}, and search while it is rebuilt", victim.slot.number);
+    victim.kill()?;
+    std::fs::remove_dir_all(victim.data().join("search")).context("cannot delete the search index")?;
+    let (before, began) = (rebuilds(victim)?, now());
+    if has_peers {
+        cluster.start(victim.slot.number)?;
+    } else {
+        restart(cluster, victim.slot.number)?;
+    }
+    let (mut searches, mut incomplete) = (0_u32, Vec::new());
+    while rebuilds(victim)? == before {
+        ensure!(began.elapsed() < PATIENCE, "the index was not rebuilt within {PATIENCE:?}");
+        // A single node has no peer to ask, so it responds from its incomplete index.
+        for node in cluster.nodes().filter(|node| has_peers && node.look().is_ok_and(|look| look.is_ready)) {
+            searches += 1;
+            incomplete.extend(search(node, key, total).err());
+        }
+        pause(Duration::from_millis(50));
+    }
+    report.headline("index rebuilt after", began.elapsed().as_secs_f64(), "s");
+    if has_peers {
+        report.bounded("searches during the rebuild", f64::from(searches), ("searches", Bound::Least(1.0)));
+        ready::at_work(cluster)?;
+    }
+    incomplete.extend(search_all());
+    expect_none(report, "search during and after the rebuild", &incomplete);
+    Ok(())
+}
+
+/// One search, without a retry. The error describes a response that does not cover every conversation.
+fn search(node: Node<'_>, key: &str, total: u32) -> Result<(), String> {
+    let failed = |what: String| format!("node {}: {what}", node.slot.number);
+    let answer = get(node.slot.staff(), &format!("/v1/records?q={WORD}&limit=5"), Some(key));
+    let body = answer.map_err(|error| failed(format!("{error:#}")))?.body;
+    let page: serde_json::Value = serde_json::from_str(&body).map_err(|error| failed(error.to_string()))?;
+    let records = page["records"].as_array().map_or(0, Vec::len);
+    if page["total"] == total && page["complete_from"].is_null() && records == 5 {
+        return Ok(());
+    }
+    Err(failed(format!(
+        "{records} records, total {}, complete from {}",
+        page["total"], page["complete_from"]
+    )))
+}
+
+/// How many rebuilds the node has logged.
+fn rebuilds(node: Node<'_>) -> anyhow::Result<usize> {
+    Ok(String::from_utf8_lossy(&std::fs::read(node.log())?).matches(COMPLETE).count())
+}
