@@ -27,6 +27,10 @@ use crate::types::{AgentId, JournalId, MessageId, Seq, SessionId, Time};
 
 const QUARTER: u64 = 900_000;
 
+/// A session in a queue stays in memory, but one that waits in its flow becomes dormant.
+const WAITING_FLOW: &str =
+    "[[flow.main]]\nstep = 'pause'\nwait = '1h'\n[[flow.main]]\nstep = 'agent'\nqueue = 'support'\n";
+
 /// A clock at the start of a quarter hour, and that quarter hour's partition of the feed.
 fn aligned_clock() -> (Arc<Clock>, Bytes) {
     let clock = Clock::new();
@@ -95,7 +99,8 @@ fn a_session_stays_listed_until_a_row_covers_it_and_loading_it_writes_no_further
     let before = live(async {
         let fails = (1..=3).map(|nth| (Step::Wrote(Table::Changes, quarter.clone()), nth)).collect();
         let (node, _) = next_owner((&clock, &disk), Oddities { fails, ..Oddities::default() }).await;
-        node.router.apply_center(0, center()).await.unwrap();
+        let center = center().replace("[service.support]\n", "[service.support]\nflow = 'main'\n");
+        node.router.apply_center(0, center + WAITING_FLOW).await.unwrap();
         accepted(&node.create(session).await);
         accepted(&node.say(&customer(), session, ("m1", None, "hello")).await);
         clock.advance(limits::DORMANT_AFTER);
