@@ -1,3 +1,5 @@
+//! Stored forms, the reader, expiry and list walks, on the embedded store.
+
 use std::sync::Arc;
 
 use super::*;
