@@ -131,7 +131,8 @@ fn csv_differences(csv: &str, json: &Value) -> anyhow::Result<Vec<String>> {
         let cells: BTreeMap<_, _> = header.iter().copied().zip(line).collect();
         for (metric, value) in row["metrics"].as_object().context("a row has no metrics")? {
             let cell = cells.get(metric.as_str());
-            if cell.map(|cell| cell.parse::<f64>().ok()) != Some(value.as_f64()) {
+            // The JSON parser can be off in the last digit, so it reads both numbers.
+            if cell.map(|cell| serde_json::from_str::<f64>(cell).ok()) != Some(value.as_f64()) {
                 found.push(format!("{} has {metric} {cell:?} instead of {value}", row["id"]));
             }
         }
