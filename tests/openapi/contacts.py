@@ -48,7 +48,9 @@ def tour(listeners):
 def search(staff, session):
     """Finds the item, and a conversation by its greeting."""
     assert staff.request(f"GET /v1/records/{session}/matches?q=welcome", KEY).json()["seqs"]
-    until("the item", lambda: staff.request("GET /v1/contacts/items?q=billing", KEY, None).json().get("items"))
+    until(
+        "the item", lambda: staff.request("GET /v1/contacts/items?q=billing", KEY, None).json().get("items")
+    )
     until("the record", lambda: staff.request("GET /v1/records?q=welcome", KEY).json()["records"])
 
 

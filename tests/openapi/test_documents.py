@@ -10,7 +10,6 @@ import collaboration
 import contacts
 import delivery
 import notifications
-import reports
 import sending
 from channel_status import channel_status
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
@@ -19,6 +18,8 @@ from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
 from routing import capacity, routing
 from tags import tags_and_deadlines
+
+import reports
 
 CONFIGURATION = """
 [service.form]

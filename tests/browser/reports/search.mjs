@@ -131,7 +131,11 @@ async function findsOtherInteractions({ page, button }) {
 async function listsTheConversationsBehindAFigure({ page, button }) {
   const [from, to] = [-1, 1].map((days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10));
   const figure = `metric=messages&from=${from}&to=${to}&zone=UTC&channel=web`;
-  await until("the statistics are stored", 60_000, async () => (await api(`statistics/conversations?${figure}`)).conversations.length === 5);
+  await until(
+    "the statistics are stored",
+    60_000,
+    async () => (await api(`statistics/conversations?${figure}`)).conversations.length === 5,
+  );
   await page.goto(`${node.staff}/history?${figure}&label=Messages`);
   await page.getByRole("heading", { name: "Messages" }).waitFor();
   await page.getByText("5 conversations, newest first").waitFor();
@@ -144,10 +148,14 @@ async function listsTheConversationsBehindAFigure({ page, button }) {
 
 async function explainsAnIncompleteOrMissingIndex({ page, button }) {
   // A real rebuild of five conversations ends before the page could show it.
-  await page.route(/v1\/records\?q=/, async (route) => {
-    const json = { ...(await (await route.fetch()).json()), complete_from: "2026-03-01T12:00:00.000Z" };
-    await route.fulfill({ json });
-  }, { times: 1 });
+  await page.route(
+    /v1\/records\?q=/,
+    async (route) => {
+      const json = { ...(await (await route.fetch()).json()), complete_from: "2026-03-01T12:00:00.000Z" };
+      await route.fulfill({ json });
+    },
+    { times: 1 },
+  );
   await search(page, "grinder");
   await page.getByText("Older results may be missing").waitFor();
   await page.setViewportSize({ width: 360, height: 740 });

@@ -21,7 +21,9 @@ const dayWord = (filter: "from" | "to", said: string): string => {
 /** An instant in a report's zone, whose intervals can be shorter than a day. */
 function instantWord(instant: string, timeZone: string): string {
   try {
-    return new Intl.DateTimeFormat(language.value, { dateStyle: "medium", timeStyle: "short", timeZone }).format(new Date(instant));
+    return new Intl.DateTimeFormat(language.value, { dateStyle: "medium", timeStyle: "short", timeZone }).format(
+      new Date(instant),
+    );
   } catch {
     return instant;
   }

@@ -3,7 +3,16 @@
 import { type Signal, useSignal } from "@preact/signals";
 import { isolate } from "../../i18n/index.ts";
 import { type Asked, ask, asked } from "../../staff/address.ts";
-import { agentName, availableTags, choices, hasLevel3, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
+import {
+  agentName,
+  availableTags,
+  choices,
+  hasLevel3,
+  queueTitle,
+  resultName,
+  serviceTitle,
+  tagTitle,
+} from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
@@ -71,7 +80,12 @@ function Form({ held }: { held: Asked }) {
         <Field label={tHistory("filter.to")} name="to" type="date" defaultValue={toDay("to", held["to"] ?? "")} />
       </div>
       {!isItems && fieldFilter() === "q" && (
-        <Field label={tHistory("filter.contact")} hint={tHistory("find.hint")} name="contact" defaultValue={held["contact"] ?? ""} />
+        <Field
+          label={tHistory("filter.contact")}
+          hint={tHistory("find.hint")}
+          name="contact"
+          defaultValue={held["contact"] ?? ""}
+        />
       )}
       {!isItems && isSupervisor.value && <Agent agents={agents} text={agent} trouble={trouble} />}
       {!isItems && <Selects held={held} />}

@@ -46,7 +46,15 @@ export function MatchSteps({ steps: { count, index, move } }: { steps: Steps }) 
   return (
     <div class="match-steps">
       <span role="status">{tHistory("match.position", { index: index + 1, count })}</span>
-      <Button bare small class="previous" icon={DownIcon} iconLabel={tHistory("match.previous")} disabled={count < 2} onClick={() => move(-1)} />
+      <Button
+        bare
+        small
+        class="previous"
+        icon={DownIcon}
+        iconLabel={tHistory("match.previous")}
+        disabled={count < 2}
+        onClick={() => move(-1)}
+      />
       <Button bare small icon={DownIcon} iconLabel={tHistory("match.next")} disabled={count < 2} onClick={() => move(1)} />
     </div>
   );
