@@ -23,10 +23,9 @@ export interface Page {
 export async function readPage(view: View, filters: URLSearchParams, cursor: string | null): Promise<Page> {
   const paging = { limit: filters.has("q") ? SEARCH_PAGE : PAGE, ...(cursor ? { cursor } : {}) };
   const query = { ...Object.fromEntries(filters), ...paging };
-  const tag = filters.getAll("tag");
   switch (view) {
     case "conversations": {
-      const { records, ...page } = await callStaff("GET /v1/records", { query: { ...query, tag } });
+      const { records, ...page } = await callStaff("GET /v1/records", { query });
       return { ...page, results: records.map((head) => ({ id: head.session, head })) };
     }
     case "items": {
@@ -34,7 +33,7 @@ export async function readPage(view: View, filters: URLSearchParams, cursor: str
       return { ...page, results: items.map((found) => ({ id: found.item.item_id, found })) };
     }
     case "figure": {
-      const figure = { metric: "", from: "", to: "", ...query, tag };
+      const figure = { metric: "", from: "", to: "", ...query };
       const { conversations, ...page } = await callStaff("GET /v1/statistics/conversations", { query: figure });
       return { ...page, results: conversations.map(({ record: head, ...share }) => ({ id: head.session, head, share })) };
     }

@@ -28,9 +28,9 @@ test("an end before the beginning is noticed, one and the same day is not", () =
   expect(isBackwards({ from: "2026-12-02", to: "2026-12-02" })).toBe(false);
 });
 
-test("each tag is its own filter", () => {
+test("tags are sent together and removed one by one", () => {
   const asked = { q: '"a&b"', tag: "vip,refund" };
-  expect(query(asked).toString()).toBe("q=%22a%26b%22&tag=vip&tag=refund");
+  expect(query(asked).toString()).toBe("q=%22a%26b%22&tag=vip%2Crefund");
   expect(without(asked, "tag", "vip")).toEqual({ tag: "refund" });
   expect(without(asked, "q", asked.q)).toEqual({ q: "" });
 });

@@ -21,7 +21,7 @@ export const WEB = "web";
 
 export const viewOf = ({ metric, tab }: Asked): View => (metric ? "figure" : tab === "items" ? "items" : "conversations");
 
-/** The address separates several tags by commas. */
+/** Several tags are separated by commas. */
 export const tagsOf = ({ tag = "" }: Asked): string[] => [...new Set(tag.split(","))].filter(Boolean);
 
 /** The active filters of the view, with one entry for each tag. */
@@ -92,12 +92,14 @@ export function contactOf(text: string): [key: string, value: string] {
 export function query(asked: Asked): URLSearchParams {
   const out = new URLSearchParams();
   const isLocal = viewOf(asked) !== "figure";
-  for (const [filter, value] of filterValues(asked)) {
+  for (const filter of FILTERS[viewOf(asked)]) {
+    const value = asked[filter];
+    if (!value) continue;
     if (filter === "contact") {
       const [key, said] = contactOf(value);
       out.set(`contact.${key}`, said);
     } else if (isLocal && DAY.test(value) && (filter === "from" || filter === "to")) out.set(filter, fromDay(filter, value));
-    else out.append(filter, value);
+    else out.set(filter, value);
   }
   return out;
 }

@@ -34,8 +34,8 @@ export interface RequestOptions {
   token?: string;
   /** Fills the `{placeholders}` of the route. */
   path?: Values;
-  /** Absent and empty values are omitted. A list repeats its parameter. */
-  query?: Record<string, Values[string] | readonly string[]>;
+  /** Absent and empty values are omitted. */
+  query?: Values;
   header?: Record<string, string>;
   body?: unknown;
   timeoutMs?: number;
@@ -44,8 +44,7 @@ export interface RequestOptions {
 /** Spaces become `%20`, because the server reads a plus as a plus in most parameters. */
 function urlOf(template: string, { path = {}, query = {} }: RequestOptions): URL {
   const url = new URL(`.${template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(path[name] ?? ""))}`, base);
-  const pairs = Object.entries(query).flatMap(([name, values]) => [values].flat().map((value) => [name, value]));
-  const given = pairs.filter(([, value]) => (value ?? "") !== "");
+  const given = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
   url.search = given.map((pair) => pair.map((part) => encodeURIComponent(part ?? "")).join("=")).join("&");
   return url;
 }

@@ -93,11 +93,12 @@ struct RecordList<'a> {
 /// `contact_id` and `contact.KEY=VALUE`. An empty `agent`, `service` or `contact.KEY` is still a filter.
 /// `undelivered` names a channel or webhook to which a delivery has failed. `cursor` continues after a page.
 ///
-/// `q` searches the text that the caller may read. All of its terms must match: `word`, `prefix*` and
-/// `"a phrase"`. Each record then has `snippets`, and a page has 20 records by default and at most 100. Further
-/// filters are `channel` (a name or `web`), `data.KEY=VALUE` (userdata), `tag` (up to eight, which must all
-/// match) and `missed_deadline` (`first`, `next`, `idle`, `none`). They need storage level 3, and `q`, `channel`
-/// and `data.KEY` a search index. `zone` is the IANA time zone of a `from` or `to` without an offset (default UTC).
+/// `q` searches the text that the caller may read. All of its terms must match: `word`, `prefix*` and `"a
+/// phrase"`. Each record then has `snippets`, and a page has 20 records by default and at most 100. Further
+/// filters are `channel` (a name or `web`), `data.KEY=VALUE` (userdata), `tag` (up to eight, repeated or
+/// comma-separated; all must match) and `missed_deadline` (`first`, `next`, `idle`, `none`). They need
+/// storage level 3, and `q`, `channel` and `data.KEY` a search index. `zone` is the IANA time zone of a
+/// `from` or `to` without an offset (default UTC).
 ///
 /// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
 /// in the `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte
@@ -115,7 +116,7 @@ struct RecordList<'a> {
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query), ("contact_id" = Option<String>, Query),
         ("undelivered" = Option<String>, Query), ("q" = Option<String>, Query), ("channel" = Option<String>, Query),
-        ("data.KEY" = Option<String>, Query), ("tag" = Option<Vec<String>>, Query),
+        ("data.KEY" = Option<String>, Query), ("tag" = Option<String>, Query),
         ("missed_deadline" = Option<String>, Query), ("zone" = Option<String>, Query),
         ("changed_since" = Option<String>, Query)),
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),

@@ -58,10 +58,11 @@ pub(super) struct Criteria {
 }
 
 impl Criteria {
-    pub fn parse(center: &Center, params: &Params) -> Result<Self, Problem> {
-        let tags: Vec<_> = params.all("tag").into_iter().map(fold).collect();
+    pub(super) fn parse(center: &Center, params: &Params) -> Result<Self, Problem> {
+        let tags = params.all("tag").into_iter().flat_map(|tags| tags.split(','));
+        let tags: Vec<_> = tags.map(fold).filter(|tag| !tag.is_empty()).collect();
         if tags.len() > TAGS_MAX {
-            let detail = format!("`tag` may be given at most {TAGS_MAX} times.");
+            let detail = format!("`tag` must name at most {TAGS_MAX} tags.");
             return Err(Problem::field(Code::MalformedQuery, "tag", detail));
         }
         let criteria = Self {
@@ -77,15 +78,15 @@ impl Criteria {
         Ok(criteria)
     }
 
-    pub const fn has_text(&self) -> bool {
+    pub(super) const fn has_text(&self) -> bool {
         self.text.is_some()
     }
 
-    pub const fn needs_index(&self) -> bool {
+    pub(super) const fn needs_index(&self) -> bool {
         self.has_text() || self.channel.is_some() || !self.data.is_empty()
     }
 
-    pub const fn is_empty(&self) -> bool {
+    pub(super) const fn is_empty(&self) -> bool {
         !self.needs_index() && self.tags.is_empty() && self.missed.is_none()
     }
 

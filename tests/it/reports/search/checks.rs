@@ -138,7 +138,7 @@ pub async fn filters(Scene { key, cracked, loose, held, whatsapp, late, .. }: &S
         ("data.customer.name=dora", &[loose]),
         ("tag=vip", &[loose, cracked]),
         ("tag=vip&tag=refund", &[cracked]),
-        ("tag=vip&q=loose", &[loose]),
+        ("tag=vip,refund&q=lid", &[cracked]),
         ("missed_deadline=first", &[late]),
         ("missed_deadline=next", &[]),
         ("missed_deadline=none&q=example", &[held, loose, cracked]),

@@ -22,8 +22,8 @@ interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts"> {
   describe?: DescribeEvent;
   /** The first unread event, which gets a "New" marker. */
   unread?: number | undefined;
-  /** An event to scroll to. */
-  reveal?: number | undefined;
+  /** Further rows to render, for a page that scrolls to earlier events. */
+  pinned?: number;
   children?: ComponentChildren;
 }
 

@@ -22,8 +22,6 @@ import "../conversation.css";
 
 /** Rows rendered at first, and added each time the user scrolls to the top. */
 const PAGE_ROWS = 120;
-/** Rows rendered before a revealed one. */
-const CONTEXT_ROWS = 20;
 /** The distance from an edge that counts as being at it. */
 const NEAR_PX = 80;
 
@@ -45,8 +43,8 @@ interface TimelineProps {
   original?: (until: string) => string;
   /** The first unread event, which gets a "New" marker. */
   unread?: number | undefined;
-  /** An event to scroll to. It stays rendered, however far back it is. */
-  reveal?: number | undefined;
+  /** Further rows to render, for a page that scrolls to earlier events. It then does not follow the end. */
+  pinned?: number;
   /** The id of the log element. */
   id?: string;
   /** Rendered below the events, such as `Pending` and `TypingIndicator`. */
@@ -63,7 +61,7 @@ export function Timeline({
   original,
   customer,
   unread,
-  reveal,
+  pinned = 0,
   id,
   children,
 }: TimelineProps) {
@@ -86,18 +84,17 @@ export function Timeline({
     () => computed(() => model.outbox.value.findLast(({ frame }) => frame.op === "send")?.n),
     [model],
   ).value;
-  const revealed = reveal ? all.value.findLastIndex((row) => "event" in row && row.event.seq <= reveal) : -1;
-  const list = all.value.slice(-Math.max(shown.value, revealed < 0 ? 0 : all.value.length - revealed + CONTEXT_ROWS));
+  const list = all.value.slice(-shown.value - pinned);
   const hasMore = list.length < all.value.length;
   const toEnd = () => {
     const { current } = scroller;
-    if (current && atEnd.current) current.scrollTop = current.scrollHeight;
+    if (current && atEnd.current && !pinned) current.scrollTop = current.scrollHeight;
   };
   const earlier = () => {
     const { current } = scroller;
     if (!current || !hasMore) return;
     fromEnd.current = current.scrollHeight - current.scrollTop;
-    shown.value = list.length + PAGE_ROWS;
+    shown.value += PAGE_ROWS;
   };
   const scrolled = () => {
     const { current } = scroller;
@@ -120,11 +117,6 @@ export function Timeline({
   useLayoutEffect(() => {
     if (sending) atEnd.current = true;
   }, [sending]);
-  useLayoutEffect(() => {
-    if (!reveal) return;
-    atEnd.current = false;
-    scroller.current?.querySelector(`[data-seq="${reveal}"]`)?.scrollIntoView({ block: "center" });
-  }, [reveal]);
   useLayoutEffect(toEnd);
   useLayoutEffect(() => void loadMarkdown(), []);
   useEffect(() => {
@@ -134,7 +126,7 @@ export function Timeline({
     observer.observe(current);
     for (const child of current.children) observer.observe(child);
     return () => observer.disconnect();
-  }, []);
+  }, [pinned]);
 
   return (
     // A group rather than a landmark, because a page may show several conversations.

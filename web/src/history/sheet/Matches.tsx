@@ -15,8 +15,8 @@ const SHOWN = ["message", "note", "notice"];
 export interface Steps {
   count: number;
   index: number;
-  /** The event of the current match. */
-  seq: number | undefined;
+  /** Enough rows of the timeline to include the first match: one per event, and one per day. */
+  rows: number;
   move: (by: number) => void;
 }
 
@@ -35,10 +35,13 @@ export function useMatches(model: ConversationModel, q: string): Steps {
   useEffect(() => {
     const row = document.querySelector(`.sheet [data-seq="${seq}"]`);
     row?.setAttribute("aria-current", "true");
+    row?.scrollIntoView({ block: "center" });
     return () => row?.removeAttribute("aria-current");
   }, [seq]);
   const move = (by: number) => (index.value = (index.value + by + seqs.length) % seqs.length);
-  return { count: seqs.length, index: index.value, seq, move };
+  const [first = Infinity] = seqs;
+  const rows = 2 * model.events.value.filter((event) => event.seq >= first).length;
+  return { count: seqs.length, index: index.value, rows, move };
 }
 
 export function MatchSteps({ steps: { count, index, move } }: { steps: Steps }) {

@@ -108,7 +108,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
         </p>
       )}
       <MatchSteps steps={steps} />
-      <StaffTimeline model={model} reveal={steps.seq} />
+      <StaffTimeline model={model} pinned={steps.rows} />
     </>
   );
 }
