@@ -53,6 +53,22 @@ struct Position {
 }
 
 impl Position {
+    /// Where a request continues, which must not be before the feed's `start`. As in other lists, an invalid
+    /// cursor is ignored.
+    fn requested(params: &Params, start: Time, now: Time) -> Result<Self, Problem> {
+        let (since, until) = (params.time(NAME)?.unwrap_or(now), now.plus(1));
+        let resumed = params.text("cursor").map(Self::parse);
+        if matches!(resumed, Some(None)) {
+            params.ignore("cursor");
+        }
+        let position = resumed.flatten().unwrap_or_else(|| Self { until, scan: FeedScan::new(since, until) });
+        if position.scan.reached() < start {
+            let detail = format!("Changes are available from {} on.", Moment(start));
+            return Err(Problem::field(Code::ChangesExpired, NAME, detail));
+        }
+        Ok(position)
+    }
+
     fn parse(cursor: &str) -> Option<Self> {
         let bytes = URL_SAFE_NO_PAD.decode(cursor).ok()?;
         let (until, key) = bytes.split_first_chunk()?;
@@ -109,18 +125,8 @@ pub(super) async fn list(
     reject_combinations(params)?;
     let journals = router.journals();
     let now = journals.runtime().now();
-    let since = params.time(NAME)?.unwrap_or(now);
     let start = feed_start(router, now).await?;
-    let first = || Position { until: now.plus(1), scan: FeedScan::new(since, now.plus(1)) };
-    let resumed = params.text("cursor").map(Position::parse);
-    if matches!(resumed, Some(None)) {
-        params.ignore("cursor");
-    }
-    let mut position = resumed.flatten().unwrap_or_else(first);
-    if position.scan.reached() < start {
-        let detail = format!("Changes are available from {} on.", Moment(start));
-        return Err(Problem::field(Code::ChangesExpired, NAME, detail));
-    }
+    let mut position = Position::requested(params, start, now)?;
     let (max, default) = PAGE_RECORDS;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
     let changes = position.advance(&*journals.rows(), &who.units, limit).await?;
