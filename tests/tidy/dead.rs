@@ -46,8 +46,9 @@ fn check(tree: &Tree) -> Vec<String> {
 
 /// Handles of metrics that nobody outside of their module uses.
 fn uncounted(tree: &Tree) -> Vec<String> {
+    let sources = tree.ending(".rs").filter(|file| !file.is_test());
     let (metrics, others): (Vec<_>, Vec<_>) =
-        tree.server().partition(|file| file.place().starts_with("src/metrics/"));
+        sources.partition(|file| file.place().starts_with("src/metrics/"));
     let handles = metrics.iter().flat_map(|file| file.code().map(|(_, line)| line.trim()));
     let handles = handles.filter_map(|line| line.strip_prefix("pub ")?.strip_suffix(',')?.split_once(": "));
     let handles = handles
