@@ -44,6 +44,8 @@ pub(super) struct Engagements<'a> {
     pub last_agent: Option<&'a str>,
     was_assigned: bool,
     pub last_bot: Option<&'a str>,
+    /// Whether the last bot to finish asked for an agent or failed.
+    pub has_bot_given_up: bool,
 }
 
 impl<'a> Engagements<'a> {
@@ -220,6 +222,7 @@ impl<'a> Tracker<'a> {
         let result = step_result.unwrap_or(default);
         self.ledger.at(self.now, bot.cell).add_labeled(Measure::BotResults, result, 1);
         bot.record.result = Some(result.to_owned());
+        self.engagements.has_bot_given_up = matches!(result, "agent" | "failed");
         self.engagements.list(bot);
     }
 }

@@ -96,6 +96,7 @@ impl<'a> Tracker<'a> {
 
     fn is_contained(&self) -> bool {
         self.exchange.wrote_to_bot
+            && !self.engagements.has_bot_given_up
             && !self.outcomes.has_follow_up
             && self.outcomes.full_queue.is_none()
             && self.waits.entries.is_empty()

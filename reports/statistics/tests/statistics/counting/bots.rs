@@ -42,6 +42,16 @@ fn a_handover_counts_even_if_no_agent_answers() {
 }
 
 #[test]
+fn a_bot_that_gives_up_has_not_contained_a_conversation_that_then_closes() {
+    let flow =
+        "flow = 'main'\n[flow]\nmain = [{ step = 'bot', bot = 'robin' }, { step = 'bye', close = 'Closed' }]";
+    for result in ["agent", "failed"] {
+        play(flow, &format!("{ASKED}; 6 robin replies {result}"))
+            .expect("closed=1 bot_contained=0 bot_handovers=1");
+    }
+}
+
+#[test]
 fn a_result_that_the_step_does_not_name_is_other() {
     play(FLOW, &format!("{ASKED}; 6 robin replies cleo@example.com"))
         .expect("bot_results=1 bot_results.other=1");
