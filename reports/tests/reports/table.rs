@@ -35,7 +35,7 @@ fn csv_escapes_formulas_in_text_but_not_negative_numbers() {
 #[test]
 fn parquet_keeps_types_nulls_and_lists() {
     let reader = read_parquet(write_table(columns(), rows(), Format::Parquet).unwrap());
-    let read: Vec<_> = reader.into_iter().map(|row| row.unwrap().to_string()).collect();
+    let read: Vec<_> = reader.get_row_iter(None).unwrap().map(|row| row.unwrap().to_string()).collect();
     assert!(
         read[0].starts_with(
             "{text: \"=1+1;Jürgen\", integer: -3, real: 0.25, boolean: true, instant: 2026-03-29 01:00:00"
@@ -59,7 +59,7 @@ fn a_long_table_is_streamed_before_it_ends() {
     file.extend(writer.finish().unwrap());
     let reader = read_parquet(file);
     assert_eq!(reader.num_row_groups(), 2);
-    assert_eq!(reader.into_iter().last().unwrap().unwrap().to_string(), "{n: 50009}");
+    assert_eq!(reader.get_row_iter(None).unwrap().last().unwrap().unwrap().to_string(), "{n: 50009}");
 }
 
 #[test]
