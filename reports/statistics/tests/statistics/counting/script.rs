@@ -1,7 +1,7 @@
 //! Runs the session's state machine from a script, and aggregates its events.
 //!
-//! A script is a list of `SECONDS WHO VERB ARGUMENT`, separated by semicolons. Time counts from the start, and
-//! timers fire as it passes. Agents' journals acknowledge at once.
+//! A script is a list of `SECONDS WHO VERB ARGUMENT`, separated by semicolons. Time counts from the start,
+//! and timers fire as it passes. Agents' journals acknowledge at once.
 
 use std::collections::BTreeMap;
 
