@@ -30,12 +30,6 @@ impl FeedScan {
         Self { from: time_key(from), until }
     }
 
-    /// The rows from a change that an earlier scan returned.
-    #[must_use]
-    pub fn starting_with(change: &Change, until: Time) -> Self {
-        Self { from: change.key(), until }
-    }
-
     /// Continues at a [`Self::position`]; `None` if the bytes are not one.
     #[must_use]
     pub fn resume(position: &[u8], until: Time) -> Option<Self> {

@@ -45,11 +45,16 @@ pub(super) struct ErasedRecord {
     state: &'static str,
 }
 
-/// A position in the list. All pages end at the time of the first, so that `next_changed_since` also covers
-/// the rows that were stored late behind an earlier page.
+/// A position in the list. It holds no key of the feed, which could name a conversation or an agent that the
+/// caller may not see.
 struct Position {
+    /// All pages end at the time of the first, so that `next_changed_since` also covers the rows that were
+    /// stored late behind an earlier page.
     until: Time,
-    scan: FeedScan,
+    /// Every earlier row has been passed.
+    at: Time,
+    /// The rows of that millisecond that have been passed.
+    passed: u32,
 }
 
 impl Position {
@@ -61,23 +66,36 @@ impl Position {
         if matches!(resumed, Some(None)) {
             params.ignore("cursor");
         }
-        let position = resumed.flatten().unwrap_or_else(|| Self { until, scan: FeedScan::new(since, until) });
-        if position.scan.reached() < start {
+        let position = resumed.flatten().unwrap_or(Self { until, at: since, passed: 0 });
+        if position.at < start {
             let detail = format!("Changes are available from {} on.", Moment(start));
             return Err(Problem::field(Code::ChangesExpired, NAME, detail));
         }
-        Ok(position)
+        Ok(Self { until: position.until.min(until), ..position })
     }
 
     fn parse(cursor: &str) -> Option<Self> {
         let bytes = URL_SAFE_NO_PAD.decode(cursor).ok()?;
-        let (until, key) = bytes.split_first_chunk()?;
-        let until = Time(u64::from_be_bytes(*until));
-        Some(Self { until, scan: FeedScan::resume(key, until)? })
+        let (until, rest) = bytes.split_first_chunk::<8>()?;
+        let (at, passed) = rest.split_first_chunk::<8>()?;
+        Some(Self {
+            until: Time(u64::from_be_bytes(*until)),
+            at: Time(u64::from_be_bytes(*at)),
+            passed: u32::from_be_bytes(passed.try_into().ok()?),
+        })
     }
 
-    fn cursor(&self) -> String {
-        URL_SAFE_NO_PAD.encode([&self.until.0.to_be_bytes()[..], self.scan.position()].concat())
+    /// The cursor of the next page; `None` at the end.
+    fn cursor(&self) -> Option<String> {
+        let (until, at) = (self.until.0.to_be_bytes(), self.at.0.to_be_bytes());
+        let bytes = [&until[..], &at[..], &self.passed.to_be_bytes()[..]].concat();
+        (self.at < self.until).then(|| URL_SAFE_NO_PAD.encode(bytes))
+    }
+
+    fn move_to(&mut self, at: Time) {
+        if at > self.at {
+            (self.at, self.passed) = (at, 0);
+        }
     }
 
     /// The next conversations of these units, up to `limit`, each with its merged changes.
@@ -87,26 +105,47 @@ impl Position {
         units: &[String],
         limit: usize,
     ) -> Result<Vec<(SessionId, Change)>, Problem> {
-        let (mut found, mut places) =
-            (Vec::<(SessionId, Change)>::new(), BTreeMap::<SessionId, usize>::new());
+        let (mut scan, mut found) = (FeedScan::new(self.at, self.until), Found::default());
+        let (first, mut repeated) = (self.at, self.passed);
         for _ in 0..READS {
-            for change in self.scan.next(rows, ROWS_PER_READ).await.map_err(unavailable)? {
-                let Subject::Journal(JournalId::Session(id)) = change.subject else { continue };
-                match places.entry(id) {
-                    _ if !units.contains(&change.unit) => {}
-                    Entry::Occupied(place) => found[*place.get()].1.merge(change),
-                    Entry::Vacant(_) if found.len() >= limit => {
-                        self.scan = FeedScan::starting_with(&change, self.until);
-                        return Ok(found);
-                    }
-                    Entry::Vacant(place) => {
-                        place.insert(found.len());
-                        found.push((id, change));
-                    }
+            for change in scan.next(rows, ROWS_PER_READ).await.map_err(unavailable)? {
+                let at = change.at;
+                if at == first && repeated > 0 {
+                    repeated -= 1;
+                    continue;
                 }
+                if units.contains(&change.unit) && !found.add(change, limit) {
+                    return Ok(found.changes);
+                }
+                self.move_to(at);
+                self.passed = self.passed.saturating_add(1);
             }
         }
-        Ok(found)
+        self.move_to(scan.reached());
+        Ok(found.changes)
+    }
+}
+
+/// The conversations of one page, in the order of their first changes.
+#[derive(Default)]
+struct Found {
+    changes: Vec<(SessionId, Change)>,
+    places: BTreeMap<SessionId, usize>,
+}
+
+impl Found {
+    /// Returns false if the change belongs on the next page.
+    fn add(&mut self, change: Change, limit: usize) -> bool {
+        let Subject::Journal(JournalId::Session(id)) = change.subject else { return true };
+        match self.places.entry(id) {
+            Entry::Occupied(place) => self.changes[*place.get()].1.merge(change),
+            Entry::Vacant(_) if self.changes.len() >= limit => return false,
+            Entry::Vacant(place) => {
+                place.insert(self.changes.len());
+                self.changes.push((id, change));
+            }
+        }
+        true
     }
 }
 
@@ -142,7 +181,7 @@ pub(super) async fn list(
     // An agent's list always has the `agent` filter, which cannot be checked without a head.
     let erased = erased.iter().filter(|_| query.agent.is_none());
     let erased = erased.map(|(id, _)| ErasedRecord { session: id.to_string(), state: "erased" });
-    let cursor = (!position.scan.is_finished()).then(|| position.cursor());
+    let cursor = position.cursor();
     let next = FeedCursor::starting(position.until).time().max(start);
     let list = RecordList {
         records: records.collect(),

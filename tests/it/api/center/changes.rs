@@ -45,6 +45,7 @@ async fn all(caller: &Agent, query: &str) -> Vec<Value> {
         records.extend(page["records"].as_array().expect("records").iter().cloned());
         assert_eq!(page["next_changed_since"].is_string(), page["cursor"].is_null());
         let Some(next) = page["cursor"].as_str() else { return records };
+        assert_eq!(next.len(), 27, "a cursor has two times and a count, and no room for an id");
         cursor = next.to_owned();
     }
 }
