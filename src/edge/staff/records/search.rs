@@ -214,7 +214,8 @@ async fn visible_events(
     while let Some(from) = next {
         let page = match shared.router.page(who.clone(), session, from, PAGE_EVENTS).await {
             Ok(page) => page,
-            Err(RequestError::Refused(_)) => return Ok(Vec::new()),
+            // One damaged conversation must not fail every search that it matches.
+            Err(RequestError::Refused(_) | RequestError::Quarantined) => return Ok(Vec::new()),
             Err(error) => return Err(error.into()),
         };
         next = page.more.then_some(page.next);
