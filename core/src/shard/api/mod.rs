@@ -3,7 +3,6 @@
 //! owner.
 
 pub mod access;
-mod agent_summary;
 pub mod background;
 pub mod capacity;
 pub mod contacts;
@@ -36,8 +35,8 @@ use crate::session::input::ActRequest;
 use crate::session::refusal::Refusal;
 use crate::store::contacts::ContactReader;
 use crate::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
-pub use agent_summary::AgentSummary;
 use request::{Request, Response};
+pub use staffing::AgentSummary;
 
 /// The result of an act, returned only after it is published (promise P1).
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
