@@ -144,15 +144,18 @@ async function states(sue, node) {
   await page.unrouteAll({ behavior: "ignoreErrors" });
 }
 
-async function agentView(ann, node) {
-  await ann.open(node.staff, "ann", PASSWORD, { ...PERIOD, tab: "queues", agent: "ben" });
-  assert.deepEqual(await ann.page.locator(".report-tabs a").allTextContents(), ["My figures", "Satisfaction"]);
-  assert.deepEqual(await ann.card("Agent performance").getByRole("rowheader").allTextContents(), ["Ann"]);
-  await ann.compare(await Api.signIn(node.staff, "ann", PASSWORD), "agents", PERIOD);
-  await ann.page.getByRole("button", { name: "Download" }).click();
-  await ann.page.getByRole("button", { name: "Agent table: CSV" }).waitFor();
-  assert.equal(await ann.page.getByRole("button", { name: "Conversations: CSV" }).count(), 0);
-  await look(ann.page, "reports-agent");
+/** An agent opens a supervisor's link to a colleague's figures. */
+async function agentView(agent, node, api) {
+  const { rows } = await api.report({ ...PERIOD, of: "agent" });
+  const [own, colleague] = rows.filter(({ id, metrics }) => id !== "sue" && metrics.handled > 0);
+  await agent.open(node.staff, own.id, PASSWORD, { ...PERIOD, tab: "queues", agent: colleague.id });
+  assert.deepEqual(await agent.page.locator(".report-tabs a").allTextContents(), ["My figures", "Satisfaction"]);
+  assert.deepEqual(await agent.card("Agent performance").getByRole("rowheader").allTextContents(), [own.name]);
+  await agent.compare(await Api.signIn(node.staff, own.id, PASSWORD), "agents", PERIOD);
+  await agent.page.getByRole("button", { name: "Download" }).click();
+  await agent.page.getByRole("button", { name: "Agent table: CSV" }).waitFor();
+  assert.equal(await agent.page.getByRole("button", { name: "Conversations: CSV" }).count(), 0);
+  await look(agent.page, "reports-agent");
 }
 
 async function wallboard({ page }, node, api) {
@@ -183,10 +186,10 @@ await withSampleData(process.argv[2] ?? "../../target/debug/holdfast", flags, (n
     await drillDown(sue, api);
     await sharedLink(sue, await choices(sue, api));
     await states(sue, node);
-    const ann = new ReportsPage(await person(), "Ann");
-    await agentView(ann, node);
+    const agent = new ReportsPage(await person(), "Agent");
+    await agentView(agent, node, api);
     await wallboard(sue, node, api);
-    assert.deepEqual([...sue.errors, ...ann.errors], []);
+    assert.deepEqual([...sue.errors, ...agent.errors], []);
     console.log("reports: ok");
   }),
 );

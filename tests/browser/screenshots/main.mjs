@@ -103,7 +103,7 @@ async function supervisorPages(sue, node, ann) {
 
 async function reports(page, node) {
   const sue = new ReportsPage(page, "Sue");
-  await sue.open(node.staff, "sue", PASSWORD);
+  await sue.open(node.staff, "sue", PASSWORD, { time: "business" });
   await shoot(page, "reports", { width: 1280, height: 840 });
 }
 

@@ -1,7 +1,7 @@
 /** Display names for the values of dimensions and breakdowns. */
 
 import { displayTitle } from "../i18n/names.ts";
-import { agentName, channelTitle, choices, queueTitle, serviceTitle, tagTitle } from "../staff/choices.ts";
+import { agentName, channelOf, channelTitle, choices, queueTitle, serviceTitle, tagTitle } from "../staff/choices.ts";
 import { isKey, t } from "./i18n.ts";
 import type { Dimension } from "./tabs.ts";
 
@@ -20,7 +20,7 @@ const NAMES: Record<Dimension, (id: string) => string> = {
   unit: (id) => displayTitle(id, choices.value?.units.find(({ unit }) => unit === id)?.title),
   service: serviceTitle,
   queue: queueTitle,
-  channel: (id) => (id === "web" ? builtIn(id) : channelTitle(id)),
+  channel: (id) => (channelOf(id) ? channelTitle(id) : builtIn(id)),
   agent: agentName,
   bot: (id) => displayTitle(id, agentName(id)),
   tag: tagTitle,

@@ -36,7 +36,7 @@ export interface Tab {
 const COMMON: Dimension[] = ["unit", "service", "queue", "channel"];
 const QUEUE_VOLUME: Tab["volume"] = {
   title: "chart.volume",
-  bars: ["answered", "abandoned", "timed_out"],
+  bars: ["answered", "timed_out", "abandoned"],
   more: ["offered"],
 };
 

@@ -60,6 +60,8 @@ const de: ReportTexts = {
   "all.tag": "Alle Tags",
   "all.missed_deadline": "Alle Fristen",
   "name.web": "Webchat",
+  "name.sms": "SMS",
+  "name.whatsapp": "WhatsApp",
   "name.none": "Keine",
   "name.other": "Sonstige",
   "name.first": "Erste Antwort",
@@ -118,6 +120,7 @@ const de: ReportTexts = {
   "table.satisfaction": "Zufriedenheit im Detail",
   "table.tags": "Beendete Gespräche",
   "table.overlap": "Ein Gespräch zählt in jeder passenden Zeile. Die Summe der Zeilen kann daher größer sein als der Gesamtwert.",
+  "table.tagged": "Gespräche mit Tags",
   "table.noTime":
     "Agentenzeit gehört zu keinem Dienst, keiner Warteschlange und keinem Kanal. Setzen Sie diese Filter zurück, um sie zu sehen.",
 

@@ -59,6 +59,8 @@ const en = {
   "all.tag": "All tags",
   "all.missed_deadline": "All deadlines",
   "name.web": "Web chat",
+  "name.sms": "SMS",
+  "name.whatsapp": "WhatsApp",
   "name.none": "None",
   "name.other": "Other",
   "name.first": "First reply",
@@ -117,6 +119,7 @@ const en = {
   "table.satisfaction": "Satisfaction in detail",
   "table.tags": "Closed conversations",
   "table.overlap": "A conversation counts in every row that applies, so rows can add up to more than the total.",
+  "table.tagged": "Tagged conversations",
   "table.noTime": "Agent time belongs to no service, queue or channel. Clear those filters to see it.",
 
   download: "Download",

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from "vitest";
 import { language } from "../../i18n/translate.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
-import { change, formatInterval, formatValue } from "./format.ts";
+import { change, formatHours, formatInterval, formatShort, formatValue } from "./format.ts";
 import { labelStride, linePath, shade, ticks } from "./scales.ts";
 import { nextOrder, sortRows } from "./table.ts";
 
@@ -13,6 +13,8 @@ test("values are formatted by kind and language, and a missing value is not zero
   const samples = () => [formatValue(1765, "count"), formatValue(1312 / 1983, "ratio"), formatValue(4.256, "decimal")];
   expect(samples()).toEqual(["1,765", "66.2%", "4.26"]);
   expect([0, 29_500, 3_850_000, null].map((value) => formatValue(value, "duration"))).toEqual(["0:00", "0:30", "1:04:10", "–"]);
+  expect([90_000, 5_400_000, 43_200_000].map((value) => formatShort(value, "duration"))).toEqual(["1:30", "1.5 h", "12 h"]);
+  expect([0, 152_000, 1_968_000, 90_000_000].map(formatHours)).toEqual(["0:00:00", "0:02:32", "0:32:48", "25:00:00"]);
   language.value = "de";
   expect(samples()).toEqual(["1.765", "66,2\u00a0%", "4,26"]);
 });
@@ -21,7 +23,7 @@ test("counts change by a percentage, and ratios by points", () => {
   expect(change(110, 100, "count")).toEqual({ direction: "up", amount: "10.0%", isPoints: false });
   expect(change(0.75, 0.8, "ratio")).toEqual({ direction: "down", amount: "5.0", isPoints: true });
   expect(change(4.5, 4.25, "decimal")?.amount).toBe("0.25");
-  expect(change(100_001, 100_000, "duration")?.direction).toBe("same");
+  expect(change(26_400, 25_600, "duration")?.direction).toBe("same");
   expect(change(0, 0, "count")?.direction).toBe("same");
   expect([change(5, 0, "count"), change(null, 0.5, "ratio"), change(0.5, null, "ratio")]).toEqual([null, null, null]);
 });

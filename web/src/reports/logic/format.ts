@@ -9,6 +9,8 @@ export type Kind = "count" | "duration" | "ratio" | "decimal";
 
 export const MISSING = "–";
 
+const HOUR_MS = 3_600_000;
+
 const formats = new Map<string, unknown>();
 
 /** Formats are expensive to create, and a table uses each one hundreds of times. */
@@ -32,9 +34,13 @@ export function formatValue(value: number | null, kind: Kind): string {
   return number(value, kind === "count" ? 0 : 2);
 }
 
+/** A duration that always has hours, for columns in which most values do. */
+export const formatHours = (value: number): string => formatValue(value, "duration").padStart(7, "0:00:00");
+
 /** A short form for axes, targets and the heat map. */
 export function formatShort(value: number, kind: Kind): string {
   if (kind === "ratio") return number(value, 0, { style: "percent" });
+  if (kind === "duration" && value >= HOUR_MS) return `${number(value / HOUR_MS, 0, { maximumFractionDigits: 1 })} h`;
   return kind === "duration" ? formatValue(value, kind) : number(value, 0, value < 10_000 ? {} : { notation: "compact" });
 }
 
@@ -57,7 +63,8 @@ export function change(current: number | null, previous: number | null, kind: Ki
     return kind === "ratio" ? number(size * 100, 1) : number(size, 2);
   };
   const amount = text(Math.abs(difference));
-  const direction = amount === text(0) ? "same" : difference > 0 ? "up" : "down";
+  const looksEqual = amount === text(0) || formatValue(current, kind) === formatValue(previous, kind);
+  const direction = looksEqual ? "same" : difference > 0 ? "up" : "down";
   return { direction, amount, isPoints: kind === "ratio" };
 }
 

@@ -20,7 +20,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
   const { selection, table } = view.data;
   const { group } = selection;
   const { groups, filters } = view.tab;
-  const title = t(layout.title);
+  const title = t(group === "tag" ? "table.tagged" : layout.title);
   // Conversations that were turned away never reached a queue.
   const metrics = layout.columns.filter((metric) => metric !== "turned_away" || group !== "queue");
   const hasTargets = table.rows.some((row) => view.targetOf(row) !== null);
