@@ -25,7 +25,7 @@ export async function readPage(view: View, filters: URLSearchParams, cursor: str
   const query = { ...Object.fromEntries(filters), ...paging };
   switch (view) {
     case "conversations": {
-      const { records, ...page } = await callStaff("GET /v1/records", { query });
+      const { records, erased: _, ...page } = await callStaff("GET /v1/records", { query });
       return { ...page, results: records.map((head) => ({ id: head.session, head })) };
     }
     case "items": {
