@@ -65,15 +65,16 @@ async function drillDown(sue, api) {
   const { page } = sue;
   await sue.tab("queues");
   const { rows } = await api.report({ ...PERIOD, of: "queue" });
-  const { id, metrics } = rows.toSorted((a, b) => b.metrics.abandoned - a.metrics.abandoned)[0];
+  // The smallest queue fits on one page of the list.
+  const [{ id, metrics }] = rows.filter((row) => row.metrics.answered).sort((a, b) => a.metrics.answered - b.metrics.answered);
   const listed = page.waitForResponse(/statistics\/conversations/);
-  await page.locator(`tr[data-id="${id}"] [data-metric="abandoned"]`).getByRole("link").click();
+  await page.locator(`tr[data-id="${id}"] [data-metric="answered"]`).getByRole("link").click();
   const { conversations } = await (await listed).json();
   assert.equal(
     conversations.reduce((sum, { numerator }) => sum + numerator, 0),
-    metrics.abandoned,
+    metrics.answered,
   );
-  await page.getByRole("heading", { name: "Abandoned" }).waitFor();
+  await page.getByRole("heading", { name: "Answered" }).waitFor();
   await page.goBack();
   await sue.loaded();
 }
@@ -176,8 +177,8 @@ async function wallboard({ page }, node, api) {
 const flags = ["--sample-conversations", "500", "--sample-days", "9"];
 await withSampleData(process.argv[2] ?? "../../target/debug/holdfast", flags, (node, api) =>
   withBrowser("reports", async (person) => {
-    // Just after midnight, the sample data has nothing for today.
-    await (await Caller.come(node, "Kim", "Is anyone there?", { service: "billing" })).leave();
+    // Just after midnight, the sample data has nothing for today. This service queues at any hour.
+    await (await Caller.come(node, "Kim", "Is anyone there?", { service: "messaging" })).leave();
     const sue = new ReportsPage(await person(), "Sue");
     await sue.open(node.staff, "sue", PASSWORD, PERIOD);
     await everyTab(sue, api);
