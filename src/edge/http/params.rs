@@ -21,6 +21,9 @@ use crate::types::{Seq, Time};
 /// The response header that lists the ignored parameters.
 pub const IGNORED: HeaderName = HeaderName::from_static("x-ignored-parameters");
 
+/// The values of a yes-or-no parameter.
+pub const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
+
 /// Most parameters in one query.
 const PARAMETERS: usize = 256;
 /// Most names in the [`IGNORED`] header.

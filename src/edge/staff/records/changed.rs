@@ -15,6 +15,7 @@ use super::RecordList;
 use super::contact_links::link_page;
 use crate::edge::http::Params;
 use crate::edge::staff::contacts::errors::unavailable;
+use crate::edge::staff::statistics::require_level;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
@@ -209,11 +210,7 @@ fn reject_combinations(params: &Params) -> Result<(), Problem> {
 /// The time from which the feed is complete.
 async fn feed_start(router: &dyn StaffRouter, now: Time) -> Result<Time, Problem> {
     let center = router.center();
-    if center.level < changes::LEVEL {
-        let detail =
-            "`changed_since` requires storage level 3. Add a `[reports]` section to the configuration.";
-        return Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() });
-    }
+    require_level(&center)?;
     // The contact directory records in which version the level was raised, and by when all nodes knew it.
     let raised = match router.contacts().backfill().await.map_err(unavailable)? {
         Some(backfill) if backfill.config > 1 => backfill.until,

@@ -29,7 +29,7 @@ use crate::edge::api::stream::Reader;
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::Params;
 use crate::edge::http::layers::StreamError;
-use crate::edge::http::params::{Given, choice};
+use crate::edge::http::params::{FLAG, Given, choice};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::json::errors::{Code, Problem};
@@ -54,8 +54,6 @@ const STATES: [(&str, &[RecordState]); 6] = [
     ("online", &[RecordState::New, RecordState::Open]),
     ("stopped", &[RecordState::Closed]),
 ];
-
-const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
 
 pub(super) fn routes() -> Routes {
     handlers![list, show, transcript].merge(search::routes())

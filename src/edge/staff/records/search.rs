@@ -1,7 +1,5 @@
 //! Record lists with a text query, or with a filter that the store's lists do not have.
 
-use std::sync::Arc;
-
 use axum::Json;
 use holdfast_indexer::{Key, Kind, Search, conversation_excerpts, state_filter};
 use holdfast_search::{Excerpts, Filter, Hit, Query, Request};
@@ -17,18 +15,19 @@ use crate::edge::http::params::Given;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::staff::contacts::access::find_contact;
 use crate::edge::staff::contacts::errors::unavailable;
-use crate::edge::staff::search::params::{require_level, text_query};
+use crate::edge::staff::search::params::text_query;
 use crate::edge::staff::search::{contact_entries, run};
+use crate::edge::staff::statistics::require_level;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
-use crate::limits::PAGE_EVENTS;
 use crate::runtime::oneshot;
 use crate::session::Head;
 use crate::session::event::{DeadlineKind, Event, EventKind};
-use crate::shard::api::{Principal, RecordPage, RecordQuery, RequestError};
+use crate::shard::api::background::{Journal, SourceError};
+use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::shard::record_matches;
 use crate::text::normalize::fold;
-use crate::types::{Seq, SessionId};
+use crate::types::SessionId;
 
 const TAGS_MAX: usize = 8;
 /// The channel of a conversation that has none.
@@ -152,10 +151,10 @@ impl List {
 
     async fn has_missed_the_kind(&self, session: SessionId) -> Result<bool, Problem> {
         let Some((_, Some(kind))) = self.criteria.missed else { return Ok(true) };
-        let events = visible_events(&self.shared, &self.who, session).await?;
+        let journal = journal(&*self.router, session).await?;
         let is_it =
             |event: &Event| matches!(&event.what, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
-        Ok(events.iter().any(is_it))
+        Ok(journal.is_some_and(|journal| journal.events.iter().any(is_it)))
     }
 
     async fn indexed_page(&self, after: Option<Hit>) -> Result<Listed, Problem> {
@@ -199,44 +198,46 @@ impl List {
             return Ok(None);
         }
         let Some(query) = &self.criteria.text else { return Ok(Some((head, None))) };
-        let excerpts = excerpts(&self.shared, &self.who, session, query).await?;
+        let excerpts = excerpts(&self.shared, &*self.router, &self.who, session, query).await?;
         Ok(excerpts.map(|excerpts| (head, Some(Snippet::of_conversation(excerpts)))))
     }
 }
 
-/// The events that the caller's `Reader` admits (promise P7); none if they may not read the conversation.
-async fn visible_events(
-    shared: &ApiState,
-    who: &Principal,
-    session: SessionId,
-) -> Result<Vec<Event>, Problem> {
-    let (mut events, mut next) = (Vec::new(), Some(Seq(0)));
-    while let Some(from) = next {
-        let page = match shared.router.page(who.clone(), session, from, PAGE_EVENTS).await {
-            Ok(page) => page,
-            // One damaged conversation must not fail every search that it matches.
-            Err(RequestError::Refused(_) | RequestError::Quarantined) => return Ok(Vec::new()),
-            Err(error) => return Err(error.into()),
-        };
-        next = page.more.then_some(page.next);
-        events.extend(page.events.into_iter().map(Arc::unwrap_or_clone));
+/// All events of a conversation. Unlike a request to its owner, this does not load a dormant one into memory.
+async fn journal(router: &dyn StaffRouter, session: SessionId) -> Result<Option<Journal<Event>>, Problem> {
+    match router.journals().conversation(session).await {
+        Ok(journal) => Ok(journal),
+        // One damaged conversation must not fail every search that it matches.
+        Err(SourceError::Unreadable(_)) => Ok(None),
+        Err(SourceError::Unavailable(_)) => Err(Code::Unknown.into()),
     }
-    Ok(events)
+}
+
+/// The events that the caller's `Reader` admits (promise P7); `None` if they may not read the conversation.
+fn visible_events(journal: Journal<Event>, session: SessionId, who: &Principal) -> Option<Vec<Event>> {
+    let state = journal.replay(session);
+    let is_in_unit = who.units.iter().any(|unit| unit == state.unit());
+    let is_supervisor = who.roles.contains(&StaffRole::Supervisor);
+    let reader = state.reader(&who.by, is_supervisor).ok().filter(|_| is_in_unit)?;
+    Some(journal.events.into_iter().filter(|event| reader.may_see(event)).collect())
 }
 
 /// Where a query matches the text that the caller may read; `None` unless all of the query does.
 async fn excerpts(
     shared: &ApiState,
+    router: &dyn StaffRouter,
     who: &Principal,
     session: SessionId,
     query: &Query,
 ) -> Result<Option<Excerpts>, Problem> {
-    let events = visible_events(shared, who, session).await?;
-    let (query, center, (sender, result)) = (query.clone(), shared.router.center(), oneshot::channel());
-    // Tokenizing a long conversation would delay the tasks that deliver messages.
-    shared
-        .runtime
-        .beside(Box::new(move || drop(sender.send(conversation_excerpts(&query, &events, &center)))));
+    let Some(journal) = journal(router, session).await? else { return Ok(None) };
+    let (who, query, center) = (who.clone(), query.clone(), shared.router.center());
+    let (sender, result) = oneshot::channel();
+    // Replaying and tokenizing a long conversation would delay the tasks that deliver messages.
+    shared.runtime.beside(Box::new(move || {
+        let events = visible_events(journal, session, &who);
+        drop(sender.send(events.and_then(|events| conversation_excerpts(&query, &events, &center))));
+    }));
     result.await.map_err(|_| Code::Internal.into())
 }
 
@@ -268,6 +269,6 @@ async fn list_matches(
     shared.audit(caller.name(), "record_search", session.to_string(), allowed.is_ok());
     let (_, who) = allowed?;
     let _turn = shared.indexes.admit(&*shared.runtime).await?;
-    let found = excerpts(&shared, &who, session, &query).await?.unwrap_or_default();
+    let found = excerpts(&shared, &*router.0, &who, session, &query).await?.unwrap_or_default();
     Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
 }

@@ -8,17 +8,7 @@ use jiff::tz::TimeZone;
 use crate::center::Center;
 use crate::edge::http::Params;
 use crate::json::errors::{Code, Problem};
-use crate::store::changes::LEVEL;
 use crate::types::Time;
-
-/// Rejects a request below the storage level of the change feed, which the index follows.
-pub fn require_level(center: &Center) -> Result<(), Problem> {
-    if center.level >= LEVEL {
-        return Ok(());
-    }
-    let detail = "Search requires storage level 3. Add a `[reports]` section to the configuration.";
-    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
-}
 
 /// The query in `q`, if there is one. The error does not repeat it.
 pub fn text_query(center: &Center, params: &Params) -> Result<Option<Query>, Problem> {

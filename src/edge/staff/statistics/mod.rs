@@ -48,12 +48,12 @@ impl Default for Reporting {
     }
 }
 
-/// Rejects a request below the storage level of statistics.
+/// Rejects a request below the storage level of the change feed, which reports and search follow.
 pub fn require_level(center: &Center) -> Result<(), Problem> {
     if center.level >= LEVEL {
         return Ok(());
     }
-    let detail = "Reports require storage level 3. Add a `[reports]` section to the configuration.";
+    let detail = "This requires storage level 3. Add a `[reports]` section to the configuration.";
     Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
 }
 

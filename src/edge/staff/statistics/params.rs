@@ -15,7 +15,7 @@ use holdfast_statistics::query::Selection;
 use crate::center::{Center, StaffRole};
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::http::params::choice;
+use crate::edge::http::params::{FLAG, choice};
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::text::normalize::{fold, hint};
@@ -27,7 +27,6 @@ const TAGS_MAX: usize = 8;
 /// Characters of an invalid value that an error repeats.
 const SHOWN_CHARS: usize = 64;
 
-const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
 const MISSED_DEADLINES: [(&str, ()); 4] = [("first", ()), ("next", ()), ("idle", ()), ("none", ())];
 
 pub(super) fn malformed(parameter: &'static str, detail: String) -> Problem {
