@@ -15,7 +15,7 @@ use crate::script::Habits;
 
 const DEVICE: &str = "desk";
 /// Hours of agent capacity that a conversation takes on average, counting those that the bot resolves.
-const WORK_HOURS: f64 = 0.105;
+const WORK_HOURS: f64 = 0.078;
 /// Square-root staffing: the spare capacity, in standard deviations of the load.
 const SAFETY: f64 = 0.35;
 /// The share of a shift that is not a break.
@@ -67,6 +67,10 @@ impl Agent<'_> {
         (self.settings.queues.len() as f64 / QUEUES.len() as f64 * 1.5).min(1.0)
     }
 
+    fn is_rested(&self, at: Time) -> bool {
+        at.since(self.shift.0) > REST && !self.day.is_open()
+    }
+
     fn append(&mut self, id: Option<MessageId>, what: AgentEventKind, at: Time) {
         let event = AgentEvent { seq: self.day.seq().next(), at, id, what };
         self.day.apply(&event);
@@ -86,6 +90,10 @@ impl Simulation<'_> {
         let load = slot.forecast * WORK_HOURS;
         let needed = ((load + SAFETY * load.sqrt()) / f64::from(CAPACITY) / PRESENCE).max(1.0);
         let open_hours = self.slots[index..].iter().take_while(|slot| slot.is_open).count() as u64;
+        let hours_since_opening = self.slots[..index].iter().rev().take_while(|slot| slot.is_open).count();
+        if hours_since_opening == 2 {
+            self.start_demo_shift(slot.start, open_hours.min(4));
+        }
         loop {
             let on_duty = || self.agents.iter().filter(|agent| agent.shift.1 > slot.start.plus(HOUR / 2));
             // Every queue needs an agent, and the demo's own agents serve only some.
@@ -93,17 +101,25 @@ impl Simulation<'_> {
             if is_covered && on_duty().map(Agent::coverage).sum::<f64>() >= needed {
                 return;
             }
-            let is_rested = |agent: &Agent| slot.start.since(agent.shift.0) > REST && !agent.day.is_open();
-            let fits = |agent: &Agent| is_rested(agent) && (is_covered || agent.coverage() >= 1.0);
+            let fits = |agent: &Agent| agent.is_rested(slot.start) && (is_covered || agent.coverage() >= 1.0);
             let free: Vec<_> = (0..self.agents.len()).filter(|agent| fits(&self.agents[*agent])).collect();
             if free.is_empty() {
                 return;
             }
-            // Visitors sign in as the demo's own agents, so those work on most days.
+            // Visitors sign in as the demo's own agents, so those are preferred.
             let weight =
                 |agent: &usize| if self.agents[*agent].coverage() < 1.0 { free.len() as u64 } else { 1 };
             let (agent, hours) = (*self.random.weighted(&free, weight), *self.random.pick(&[4, 5, 6, 8, 8]));
             self.start_shift(agent, slot.start, hours.min(open_hours));
+        }
+    }
+
+    /// The demo's own agents take turns at the morning peak, so that each has figures in any small history.
+    fn start_demo_shift(&mut self, start: Time, hours: u64) {
+        let own = self.agents.iter().enumerate().filter(|(_, agent)| agent.coverage() < 1.0);
+        let next = own.min_by_key(|(_, agent)| agent.shift.0).filter(|(_, agent)| agent.is_rested(start));
+        if let Some((agent, _)) = next {
+            self.start_shift(agent, start, hours);
         }
     }
 
