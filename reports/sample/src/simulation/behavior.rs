@@ -13,15 +13,18 @@ use holdfast_core::types::{Audience, JournalId, PartyId, ReservationId, SessionI
 use super::sessions::Chat;
 use super::{ChatTask, Simulation, Task};
 use crate::SAMPLE_KEY;
-use crate::plan::{HOUR, SECOND};
+use crate::plan::{MINUTE, SECOND};
 use crate::records::Record;
 use crate::script::{Action, Script, Story};
 use crate::text::Values;
 
 /// The customer always joins first.
 const CUSTOMER: PartyId = PartyId(1);
-/// The share of conversations on messaging channels, while the center is open and while it is closed.
-const ON_CHANNEL: (f64, f64) = (0.17, 0.3);
+/// The share of conversations on messaging channels.
+const ON_CHANNEL: f64 = 0.18;
+/// Customers write on a channel only if the center is open this much later. A few waits through the night
+/// would dominate every average in clock time.
+const OPEN_AFTER: u64 = 25 * MINUTE;
 /// Channels with their relative frequency. They are not configured, so nothing is ever sent to a provider.
 const CHANNELS: [(&str, u64); 3] = [("whatsapp", 6), ("telegram", 2), ("sms", 2)];
 /// The probability that a question about billing or a subscription is asked in the help center.
@@ -68,15 +71,12 @@ impl<'a> Simulation<'a> {
 
     /// A conversation before its first event, and the name of its service.
     fn new_chat(&mut self) -> (Box<Chat<'a>>, &'static str) {
-        let (is_open, languages) = (self.coming_slots()[0].is_open, self.languages);
-        // A message at night needs an hour of opening time before the history ends.
-        let is_answerable = self.coming_slots().iter().any(|slot| slot.is_open && slot.length == HOUR);
+        let (is_answerable, languages) = (self.is_open_at(self.now.plus(OPEN_AFTER)), self.languages);
         let random = &mut self.random;
         let customer = self.customers.arrive(languages, random);
         let language = &languages[customer.language];
         let topic = *random.weighted(&language.topics, |topic| topic.weight);
-        let is_on_channel =
-            if is_open { random.chance(ON_CHANNEL.0) } else { is_answerable && random.chance(ON_CHANNEL.1) };
+        let is_on_channel = is_answerable && random.chance(ON_CHANNEL);
         let name = match topic.service {
             _ if is_on_channel => "messaging",
             "billing" | "subscriptions" if random.chance(WRONG_SERVICE) => "help",

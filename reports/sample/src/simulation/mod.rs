@@ -173,10 +173,10 @@ impl<'a> Simulation<'a> {
         Time(self.end.0 - WIND_DOWN)
     }
 
-    /// The slots from the current one on.
-    fn coming_slots(&self) -> &[Slot] {
-        let index = (self.now.since(self.slots[0].start) / HOUR) as usize;
-        &self.slots[index.min(self.slots.len() - 1)..]
+    /// A time after the end counts as in the last slot.
+    fn is_open_at(&self, at: Time) -> bool {
+        let index = (at.since(self.slots[0].start) / HOUR) as usize;
+        self.slots[index.min(self.slots.len() - 1)].is_open
     }
 
     fn message_id(&mut self) -> MessageId {

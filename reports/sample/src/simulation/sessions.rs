@@ -184,7 +184,7 @@ impl<'a> Simulation<'a> {
         DecisionContext {
             service,
             queue: &self.center.queues[&service.queue],
-            open: self.coming_slots()[0].is_open,
+            open: self.is_open_at(self.now),
             closed_at: Time(0),
             staffed: true,
             waiting: 0,
