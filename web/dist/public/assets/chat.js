@@ -32,31 +32,31 @@ function x(e) {
 function S(e, t) {
 	this.props = e, this.context = t, this.__g = 0;
 }
-function ee(e, t) {
+function C(e, t) {
 	if (t != null) {
 		for (var n; t < e.__k.length; t++) if ((n = e.__k[t]) && n.__e) return n.__e;
 		if (typeof e.type != "function" || e.props.__P) return null;
 	}
-	return e.__ && ee(e.__, e.__i + 1);
+	return e.__ && C(e.__, e.__i + 1);
 }
-function C(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(w);
+function w(t) {
+	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(T);
 }
-function w() {
+function T() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || C(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
-		(a = r.length) && (i || queueMicrotask)(w);
+		(a = r.length) && (i || queueMicrotask)(T);
 	}
 }
-function te(e, t, n, r, i, a, o, s, c, l, u) {
+function ee(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = E(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = te(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
-function T(e, t, n, r, i) {
+function E(e, t, n, r, i) {
 	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
 	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
 	if (y) {
@@ -66,17 +66,17 @@ function T(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), le(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = C(s)), le(s, s));
 	return r;
 }
-function E(e, t, n, r) {
+function te(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = te(o, t, n, !1));
 		return t;
 	}
-	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
+	for (t && !t.parentNode && (t = C(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
@@ -122,30 +122,30 @@ function ie(t) {
 	};
 }
 function O(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, b, C, w, T, E, D, ne, re, ie, O, se, k, A, j = n.type;
+	var f, m, h, g, y, b, w, T, E, te, D, ne, re, ie, O, se, k, A, j = n.type;
 	if (n.constructor !== d) return null;
 	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
 	e: if (typeof j == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = j.prototype) && f.render, E = (f = j.contextType) && i[f.__c], D = f ? E ? E.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new j(w, D) : (n.__c = g = new S(w, D), g.constructor = j, g.render = ue), E && E.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== y && T && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, D)) {
-					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
+			if (T = n.props, E = (f = j.prototype) && f.render, te = (f = j.contextType) && i[f.__c], D = f ? te ? te.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (E ? n.__c = g = new j(T, D) : (n.__c = g = new S(T, D), g.constructor = j, g.render = ue), te && te.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), E && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(T, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (T !== y && E && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(T, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(T, g.__s, D)) {
+					n.__v != r.__v && (g.props = T, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
-					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
+					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = C(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, D), T && g.componentDidUpdate && g.__h.push(function() {
-					g.componentDidUpdate(y, b, C);
+				g.componentWillUpdate && g.componentWillUpdate(T, g.__s, D), E && g.componentDidUpdate && g.__h.push(function() {
+					g.componentDidUpdate(y, b, w);
 				});
-			} else T && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = D, g.props = w, g.__P = t, g.__g &= -5, ne = e.__r, re = T ? 1 : 25;
+			} else E && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), E && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = D, g.props = T, g.__P = t, g.__g &= -5, ne = e.__r, re = E ? 1 : 25;
 			do
 				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
 			while (8 & g.__g && --re);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+			E && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), E && r.__c && g.getSnapshotBeforeUpdate && (w = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, T.__P && (f = c, a = (t = T.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
 				e && le(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ie, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+			}), r.__k = null), c = r.__k && C(r, 0)), c = ee(t, ie, n, r, i, a, o, s, c, l, u), T.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
@@ -199,23 +199,23 @@ function se(t, n, r) {
 	});
 }
 function ce(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
-	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
-		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
+	var d, p, h, _, y, b, x, S, w = r.props || f, T = n.props, E = n.type;
+	if (E == "svg" ? a = "http://www.w3.org/2000/svg" : E == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
+		for (d = 0; d < o.length; d++) if ((y = o[d]) && (E ? y.localName == E : y.nodeType == 3)) {
 			t = y, o[d] = null;
 			break;
 		}
 	}
 	if (!t) {
-		if (S = u.ownerDocument || document, !T) return S.createTextNode(w);
-		t = S.createElementNS(a, T, w.is ? w : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
+		if (S = u.ownerDocument || document, !E) return S.createTextNode(T);
+		t = S.createElementNS(a, E, T.is ? T : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
 	}
-	if (T) {
-		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
-		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || re(t, d, null, y, a);
-		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || re(t, d, y, C[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || re(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, C[d], a));
-	} else C === w || c && t.data == w || (t.data = w);
+	if (E) {
+		if (u = E == "template" && t.content || t, o = E == "textarea" && T.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (w = {}, d = 0; d < t.attributes.length; d++) w[(y = t.attributes[d]).name] = y.value;
+		for (d in w) y = w[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in T || d == "value" && "defaultValue" in T || d == "checked" && "defaultChecked" in T || re(t, d, null, y, a);
+		for (d in T) y = T[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || w[d] === y || re(t, d, y, w[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (E == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(E)) && (a = "http://www.w3.org/1999/xhtml"), ee(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && C(r, 0), c, l), o && o.some(v)), c && E != "textarea" || (d = "value", E == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (E != "progress" || b) || re(t, d, b, w[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, w[d], a));
+	} else w === T || c && t.data == T || (t.data = T);
 	return t;
 }
 function k(t, n, r, i) {
@@ -255,9 +255,9 @@ e = { __e: function(e, t, n, r) {
 	return e != null && e.constructor === d;
 }, S.prototype.setState = function(e, t) {
 	var n = this.__s;
-	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), C(this)));
+	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), w(this)));
 }, S.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), C(this));
+	this.__v && (this.__g |= 4, e && this.__h.push(e), w(this));
 }, S.prototype.render = x, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
@@ -3041,8 +3041,8 @@ function up(e, t) {
 }
 // src/conversation/timeline/Timeline.tsx
 var dp = 120, fp = 80;
-function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whisper: i, author: a, original: o, customer: s, unread: c, id: l, children: u }) {
-	let d = P(null), f = P(!0), p = P(0), m = P(0), h = V(dp), g = !!s, _ = F(() => fn(() => (e.parties.value, cp(g ? ad(t.value) : t.value, {
+function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
+	let f = P(null), p = P(!0), m = P(0), h = P(0), g = V(dp), _ = !!s, v = F(() => fn(() => (e.parties.value, cp(_ ? ad(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3051,35 +3051,35 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 		t,
 		r,
 		c,
-		g
-	]), v = F(() => fn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, y = _.value.slice(-h.value), b = y.length < _.value.length, x = () => {
-		let { current: e } = d;
-		e && f.current && (e.scrollTop = e.scrollHeight);
-	}, S = () => {
-		let { current: e } = d;
-		e && b && (m.current = e.scrollHeight - e.scrollTop, h.value += dp);
+		_
+	]), y = F(() => fn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
+		let { current: e } = f;
+		e && p.current && !l && (e.scrollTop = e.scrollHeight);
+	}, C = () => {
+		let { current: e } = f;
+		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += dp);
 	};
 	return rt(() => {
-		d.current && m.current && (d.current.scrollTop = d.current.scrollHeight - m.current), m.current = 0;
-	}, [h.value]), rt(() => {
-		v && (f.current = !0);
-	}, [v]), rt(x), rt(() => void (hl.peek() ? Promise.resolve() : _l ??= eu()), []), N(() => {
-		let { current: e } = d;
+		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
+	}, [g.value]), rt(() => {
+		y && (p.current = !0);
+	}, [y]), rt(S), rt(() => void (hl.peek() ? Promise.resolve() : _l ??= eu()), []), N(() => {
+		let { current: e } = f;
 		if (!e) return;
-		let t = new ResizeObserver(x);
+		let t = new ResizeObserver(S);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, []), Y("section", {
+	}, [l]), Y("section", {
 		class: "roll",
-		ref: d,
+		ref: f,
 		onScroll: () => {
-			let { current: e } = d;
+			let { current: e } = f;
 			if (!e) return;
-			let t = e.scrollTop < p.current;
-			p.current = e.scrollTop;
+			let t = e.scrollTop < m.current;
+			m.current = e.scrollTop;
 			let n = e.scrollHeight - e.scrollTop - e.clientHeight < fp;
-			f.current = n || f.current && !t, e.scrollTop < fp ? S() : f.current && h.value > dp && (h.value = dp);
+			p.current = n || p.current && !t, e.scrollTop < fp ? C() : p.current && g.value > dp && (g.value = dp);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3087,19 +3087,19 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 		children: Y("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
-				b && Y("button", {
+				x && Y("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: S,
+					onClick: C,
 					children: W("talk.earlier")
 				}),
 				Y("div", {
 					class: "log",
-					id: l,
+					id: u,
 					role: "log",
 					"aria-label": W("talk.messages"),
 					"aria-relevant": "additions",
-					children: y.map((t) => Y(n, {
+					children: b.map((t) => Y(n, {
 						row: t,
 						model: e,
 						whisper: i,
@@ -3108,7 +3108,7 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 						customer: s
 					}, t.key))
 				}),
-				u
+				d
 			]
 		})
 	});

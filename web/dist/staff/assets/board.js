@@ -1,6 +1,6 @@
-import { An as e, E as t, Jt as n, Mt as r, On as i, Zt as a, bn as o, d as s, dn as c, i as l, kt as u, wt as d, yn as f } from "./shared.js";
+import { At as e, E as t, Nt as n, Qt as r, Tt as i, Yt as a, bn as o, d as s, fn as c, i as l, jn as u, kn as d, xn as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = o({
+var p = f({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -193,7 +193,7 @@ var p = o({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => f(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => o(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -250,7 +250,7 @@ var b = [
 	300,
 	600,
 	1800
-], x = new n("localStorage", "holdfast.watch."), S = e(x.get("limit") ?? 120), C = i(() => {
+], x = new a("localStorage", "holdfast.watch."), S = u(x.get("limit") ?? 120), C = d(() => {
 	let e = Number(l.value.limit);
 	return e > 0 ? e : S.value;
 });
@@ -289,74 +289,74 @@ function O(e, t, n) {
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
 var k = class {
-	constructor(t) {
-		a(this, "trend", e({})), a(this, "store", void 0), this.store = t, this.trend.value = t.get("trend") ?? {};
+	constructor(e) {
+		r(this, "trend", u({})), r(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: e, trend: n }) {
-	let { queues: i, agents: a, open: o, more: s } = e, l = i.reduce((e, t) => e + t.waiting, 0), u = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(u?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = i.map(({ queue: e }) => O(n, e, t.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return d("dl", {
+function A({ board: e, trend: r }) {
+	let { queues: a, agents: o, open: s, more: l } = e, u = a.reduce((e, t) => e + t.waiting, 0), d = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(d?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = a.map(({ queue: e }) => O(r, e, t.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return i("dl", {
 		class: "card tiles",
 		children: [
-			d(j, {
+			i(j, {
 				name: p("tile.line"),
-				value: String(l),
+				value: String(u),
 				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
 			}),
-			d(j, {
+			i(j, {
 				name: p("tile.longest"),
-				value: u ? c(f.seconds) : "–",
-				more: u ? p("tile.where", {
-					queue: r(u.queue),
+				value: d ? c(f.seconds) : "–",
+				more: d ? p("tile.where", {
+					queue: n(d.queue),
 					time: c(C.value)
 				}) : p("tile.nobody"),
 				heat: f.heat
 			}),
-			d(j, {
+			i(j, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
-				heat: l > 0 && h.length === 0 ? "hot" : ""
+				heat: u > 0 && h.length === 0 ? "hot" : ""
 			}),
-			d(j, {
+			i(j, {
 				name: p("tile.open"),
-				value: String(o.length + s.open),
+				value: String(s.length + l.open),
 				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
 function j({ name: e, value: t, more: n, heat: r = "" }) {
-	return d("div", {
+	return i("div", {
 		class: `tile ${r}`,
 		children: [
-			d("dt", { children: e }),
-			d("dd", {
+			i("dt", { children: e }),
+			i("dd", {
 				class: "figure",
 				children: t
 			}),
-			d("dd", { children: n })
+			i("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function M(e, t) {
-	let n = u.value;
-	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
+function M(t, n) {
+	let r = e.value;
+	if (!n || !r) return t;
+	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
-		...e,
-		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => a.has(e)),
-		waiting: e.waiting.filter(o),
-		open: e.open.filter(o),
-		today: e.today && {
-			...e.today,
-			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
+		...t,
+		queues: t.queues.filter(({ queue: e }) => i.has(e)),
+		agents: t.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: t.waiting.filter(s),
+		open: t.open.filter(s),
+		today: t.today && {
+			...t.today,
+			queues: t.today.queues.filter(({ queue: e }) => i.has(e))
 		}
 	};
 }

@@ -1,27 +1,27 @@
-import { A as e, At as t, B as n, Dt as r, E as i, Gt as a, H as o, I as s, Mn as c, Nn as l, On as u, Ot as d, P as f, Pn as p, Pt as m, Qt as h, R as g, Rn as ee, S as te, St as ne, U as re, Vn as ie, Vt as _, W as ae, Z as oe, _n as se, b as v, bn as ce, fn as y, h as le, hn as ue, jn as b, k as x, kt as S, ln as de, lt as et, mt as tt, ot as nt, pn as rt, rn as C, st as it, tn as at, wn as w, wt as T, x as E, xn as D, xt as ot, yn as st, z as ct, zn as O } from "./shared.js";
+import { $t as e, A as t, At as n, B as r, Bn as i, Ct as a, E as o, Fn as s, Ft as c, H as l, Hn as u, Ht as d, I as f, Kt as p, Mn as m, Nn as h, Ot as g, P as ee, Pn as _, R as te, S as ne, Sn as v, St as y, Tn as b, Tt as x, U as re, W as ie, Z as ae, b as oe, bn as se, ct as ce, gn as le, h as S, ht as ue, in as C, jt as de, k as w, kn as T, kt as et, mn as tt, nn as nt, pn as E, st as rt, un as it, ut as at, vn as ot, x as D, xn as st, z as ct, zn as O } from "./shared.js";
 import { A as k, D as A, E as lt, b as ut, d as dt, f as j, h as en, l as tn, o as nn, p as rn, s as an, u as M } from "./talk.js";
 // src/channels/Badge.tsx
 var on = new Map([
-	["whatsapp", nt],
-	["twilio", tt],
-	["smpp", tt],
-	["telegram", it],
-	["instagram", g]
+	["whatsapp", rt],
+	["twilio", ue],
+	["smpp", ue],
+	["telegram", ce],
+	["instagram", te]
 ]);
-function sn({ channel: e, ...t }) {
-	let n = e ? on.get(r(e)?.kind) ?? s : ne;
-	return T(n, { ...t });
+function N({ channel: e, ...t }) {
+	let n = e ? on.get(g(e)?.kind) ?? f : a;
+	return x(n, { ...t });
 }
-function cn({ channel: e, bare: t }) {
+function sn({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = d(e);
-	return T("span", {
+	let n = et(e);
+	return x("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && T(sn, {
+		children: [!t && x(N, {
 			channel: e,
 			size: "small"
-		}), T("span", {
+		}), x("span", {
 			class: "cut",
 			dir: "auto",
 			children: n
@@ -29,56 +29,56 @@ function cn({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var N = (e) => e.filter((e) => e?.trim()).join("\n");
-function P(e, t, n) {
+var P = (e) => e.filter((e) => e?.trim()).join("\n");
+function F(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return ln(t, n) ? null : {
+		case "time": return cn(t, n) ? null : {
 			kind: "menu",
-			text: N([k(e, t), dn(t.items)])
+			text: P([k(e, t), un(t.items)])
 		};
-		case "cards": return un(t, n) ? null : {
+		case "cards": return ln(t, n) ? null : {
 			kind: "cards",
-			text: er(k(e, t), t)
+			text: dn(k(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : F(e, r);
-		case "media": return r.file || tr(r.url) && n.files.length > 0 ? null : F(e, r);
+		case "link": return n.link && r.url ? null : er(e, r);
+		case "media": return r.file || tr(r.url) && n.files.length > 0 ? null : er(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function ln({ type: e, items: t, multiple: n }, r) {
+function cn({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function un({ items: e }, { cards: t }) {
+function ln({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function dn(e, t = 1) {
-	return N(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function un(e, t = 1) {
+	return P(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function er(e, { items: t }) {
+function dn(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, N([
+		return n += a.length, P([
 			e,
 			t,
 			r,
 			...o,
-			dn(a, n - a.length)
+			un(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function F(e, { title: t, text: n, url: r }) {
+function er(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: N([e, ...[
+		text: P([e, ...[
 			t,
 			n,
 			r
@@ -187,7 +187,7 @@ var tr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, L = ce(I, { de: () => st(() => import("./channels-de.js"), [], import.meta.url) });
+}, L = st(I, { de: () => se(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
 function nr(e, t) {
 	if (!e) return null;
@@ -213,17 +213,17 @@ var z = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
 function or({ obstacle: e, onTemplate: t }) {
 	let n = e === "optedOut";
-	return T("div", {
+	return x("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			T(n ? ot : o, {}),
-			T("p", { children: n ? L("closed.optedOut") : T(O, { children: [
-				T("b", { children: L(`closed.${e}`) }),
+			x(n ? y : l, {}),
+			x("p", { children: n ? L("closed.optedOut") : x(i, { children: [
+				x("b", { children: L(`closed.${e}`) }),
 				" ",
 				L(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!n && t && T(x, {
+			!n && t && x(w, {
 				small: !0,
 				onClick: t,
 				children: L("template.choose")
@@ -232,7 +232,7 @@ function or({ obstacle: e, onTemplate: t }) {
 	});
 }
 function sr({ channel: e, text: t, content: n }) {
-	let { window: r, quota: a, kind: o, capabilities: s } = e, c = r?.closes_at, l = c && function(e, t) {
+	let { window: r, quota: i, kind: a, capabilities: s } = e, c = r?.closes_at, l = c && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -244,41 +244,41 @@ function sr({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(c, i.value);
-	return T("p", {
+	}(c, o.value);
+	return x("p", {
 		class: "channel-status",
 		children: [
-			c && l && T("span", {
+			c && l && x("span", {
 				class: l.unit === "minutes" ? "running-out" : "",
-				title: y(c),
+				title: E(c),
 				children: L(`window.${l.unit}`, { count: l.count })
 			}),
-			a && T("span", {
-				class: a.left <= 1 ? "running-out" : "",
-				children: L("window.quota", a)
+			i && x("span", {
+				class: i.left <= 1 ? "running-out" : "",
+				children: L("window.quota", i)
 			}),
-			z(o) && T(B, { text: (s && P(t, n, s)?.text) ?? t })
+			z(a) && x(B, { text: (s && F(t, n, s)?.text) ?? t })
 		]
 	});
 }
 function B({ text: e }) {
 	if (!e.trim()) return null;
 	let { segments: t, forcesUcs2: n } = ar(e.trim());
-	return T(O, { children: [T("span", { children: L("sms.segments", { count: t }) }), n && T("span", { children: L("sms.ucs2", { character: D(function(e) {
+	return x(i, { children: [x("span", { children: L("sms.segments", { count: t }) }), n && x("span", { children: L("sms.ucs2", { character: v(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(n)) }) })] });
 }
 function cr({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let i = e && P(t, n, e);
-	return T(O, { children: [i && T("figure", {
+	let a = e && F(t, n, e);
+	return x(i, { children: [a && x("figure", {
 		class: "channel-preview",
-		children: [T("figcaption", { children: L(`fallback.${i.kind}`) }), T("p", {
+		children: [x("figcaption", { children: L(`fallback.${a.kind}`) }), x("p", {
 			dir: "auto",
 			tabIndex: 0,
-			children: i.text
+			children: a.text
 		})]
-	}), r && e?.files.length === 0 && T("p", {
+	}), r && e?.files.length === 0 && x("p", {
 		class: "channel-status",
 		children: L("fallback.file")
 	})] });
@@ -288,50 +288,50 @@ var V = /\{\{\s*(\d+)\s*\}\}/g, lr = (e) => Math.max(0, ...Array.from(e.matchAll
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function U({ templates: t }) {
-	let n = w(""), r = w({}), i = t.find((e) => e.key === n.value) ?? t[0];
-	if (!i) return null;
-	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => r.value[a(t)] ?? e);
-	return T(O, { children: [
-		T(e, {
+function U({ templates: e }) {
+	let n = b(""), r = b({}), a = e.find((e) => e.key === n.value) ?? e[0];
+	if (!a) return null;
+	let o = (e) => `${a.key} ${e}`, s = a.values.map((e, t) => r.value[o(t)] ?? e);
+	return x(i, { children: [
+		x(t, {
 			name: "template",
 			label: L("template.open"),
-			value: i.key,
-			choices: t.map((e) => ({
+			value: a.key,
+			choices: e.map((e) => ({
 				value: e.key,
-				label: `${C(e.key)} (${rt(e.language.replace("_", "-"))})`
+				label: `${C(e.key)} (${tt(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => n.value = e.value
 		}),
-		o.map((t, n) => T(e, {
+		s.map((e, n) => x(t, {
 			name: "value",
 			label: L("template.value", { number: n + 1 }),
-			value: t,
+			value: e,
 			required: !0,
 			autocomplete: "off",
 			onInput: ({ currentTarget: e }) => r.value = {
 				...r.value,
-				[a(n)]: e.value
+				[o(n)]: e.value
 			}
-		}, a(n))),
-		T("figure", {
+		}, o(n))),
+		x("figure", {
 			class: "channel-preview",
-			children: [T("figcaption", { children: L("template.preview") }), T("p", {
+			children: [x("figcaption", { children: L("template.preview") }), x("p", {
 				dir: "auto",
-				children: ur(i.text, o)
+				children: ur(a.text, s)
 			})]
 		})
 	] });
 }
 function dr({ templates: e, onSend: t, onClose: n }) {
-	return T(A, {
+	return x(A, {
 		title: L("template.title"),
 		action: L("template.send"),
 		onSubmit: (e) => {
 			t(H(e)), n();
 		},
 		onClose: n,
-		children: T(U, { templates: e })
+		children: x(U, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
@@ -343,50 +343,50 @@ var ei = [
 	365
 ], ti = 7;
 function ni({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, o = E(() => _("GET /v1/sessions/{session}/block", { path: i }), e, r), s = w(!1), { busy: c, error: l, run: u } = v(), d = (e) => u(async () => {
+	let a = { session: e }, o = D(() => d("GET /v1/sessions/{session}/block", { path: a }), e, r), s = b(!1), { busy: c, error: l, run: u } = oe(), f = (e) => u(async () => {
 		let t = await e();
 		o.cancel(), o.data.value = t, s.value = !1;
-	}), p = (e) => () => {
+	}), m = (e) => () => {
 		l.value = "", s.value = e;
-	}, m = (e) => d(() => a("PUT /v1/sessions/{session}/block", {
-		path: i,
+	}, h = (e) => f(() => p("PUT /v1/sessions/{session}/block", {
+		path: a,
 		body: { for: `${e.get("days")}d` }
-	})), h = () => d(() => a("DELETE /v1/sessions/{session}/block", { path: i }));
+	})), g = () => f(() => p("DELETE /v1/sessions/{session}/block", { path: a }));
 	if (!o.data.value) return null;
-	let { until: g } = o.data.value;
-	return T(O, { children: [T("div", {
-		class: g ? "block-control blocked" : "block-control",
-		children: [g && T("span", {
+	let { until: _ } = o.data.value;
+	return x(i, { children: [x("div", {
+		class: _ ? "block-control blocked" : "block-control",
+		children: [_ && x("span", {
 			class: "grow",
-			title: y(g),
-			children: L("block.until", { time: de(g) })
-		}), T(x, {
+			title: E(_),
+			children: L("block.until", { time: it(_) })
+		}), x(w, {
 			small: !0,
-			...g ? {} : { icon: f },
-			onClick: g ? h : p(!0),
-			children: L(g ? "block.lift" : "block.open")
+			..._ ? {} : { icon: ee },
+			onClick: _ ? g : m(!0),
+			children: L(_ ? "block.lift" : "block.open")
 		})]
-	}), s.value ? T(A, {
-		title: L("block.title", { name: D(t) }),
+	}), s.value ? x(A, {
+		title: L("block.title", { name: v(t) }),
 		action: L("block.open"),
 		disabled: c.value,
 		error: l.value,
-		onSubmit: m,
-		onClose: p(!1),
-		children: [T("p", { children: L(n ? "block.channel" : "block.web") }), T(ri, {})]
-	}) : T(lt, { text: l.value })] });
+		onSubmit: h,
+		onClose: m(!1),
+		children: [x("p", { children: L(n ? "block.channel" : "block.web") }), x(ri, {})]
+	}) : x(lt, { text: l.value })] });
 }
 function ri() {
-	let t = w(String(ti));
-	return T(e, {
+	let e = b(String(ti));
+	return x(t, {
 		name: "days",
 		label: L("block.for"),
-		value: t.value,
+		value: e.value,
 		choices: ei.map((e) => ({
 			value: String(e),
 			label: L("block.days", { count: e })
 		})),
-		onChange: ({ currentTarget: e }) => t.value = e.value
+		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
@@ -397,83 +397,83 @@ function K(e, t) {
 }
 var q = ({ kind: e }) => e === "whatsapp" || z(e), ii = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && K(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(q) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function ai({ recipient: e, onOpen: n }) {
-	return !t() || G(S.value?.channels, e).length === 0 ? null : T(x, {
+function ai({ recipient: e, onOpen: t }) {
+	return !de() || G(n.value?.channels, e).length === 0 ? null : x(w, {
 		small: !0,
-		icon: s,
-		onClick: () => n(e),
+		icon: f,
+		onClick: () => t(e),
 		children: L("new.title")
 	});
 }
 function oi(e) {
-	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : te(e);
+	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : ne(e);
 }
-function si({ recipient: t, onStarted: n, onClose: r }) {
-	let { busy: i, error: a, run: o } = v(oi), s = G(S.value?.channels, t), c = w(""), l = w({}), u = w(t.name === "Customer" ? "" : t.name), f = w(""), m = p({
+function si({ recipient: e, onStarted: r, onClose: i }) {
+	let { busy: a, error: o, run: c } = oe(oi), l = G(n.value?.channels, e), u = b(""), f = b({}), p = b(e.name === "Customer" ? "" : e.name), m = b(""), h = s({
 		body: "",
 		key: ""
-	}), h = s.find((e) => e.channel === c.value) ?? ii(s, t);
-	return h ? T(A, {
+	}), g = l.find((e) => e.channel === u.value) ?? ii(l, e);
+	return g ? x(A, {
 		title: L("new.title"),
 		action: L("new.send"),
-		disabled: i.value,
-		error: a.value,
+		disabled: a.value,
+		error: o.value,
 		onSubmit: async (e) => {
-			let t = e.has("template") ? H(e) : { text: f.value.trim() }, i = {
-				channel: h.channel,
+			let t = e.has("template") ? H(e) : { text: m.value.trim() }, n = {
+				channel: g.channel,
 				to: String(e.get("to")),
-				nick: u.value.trim(),
+				nick: p.value.trim(),
 				...t
 			};
-			m.current.body !== JSON.stringify(i) && (m.current = {
-				body: JSON.stringify(i),
-				key: at()
-			}), await o(async () => {
-				let { session: e } = await _("POST /v1/sessions", {
-					header: { "Idempotency-Key": m.current.key },
-					body: i
+			h.current.body !== JSON.stringify(n) && (h.current = {
+				body: JSON.stringify(n),
+				key: nt()
+			}), await c(async () => {
+				let { session: e } = await d("POST /v1/sessions", {
+					header: { "Idempotency-Key": h.current.key },
+					body: n
 				});
-				r(), n(e);
+				i(), r(e);
 			});
 		},
-		onClose: r,
+		onClose: i,
 		children: [
-			T(e, {
+			x(t, {
 				label: L("new.channel"),
-				value: h.channel,
-				choices: s.map((e) => ({
+				value: g.channel,
+				choices: l.map((e) => ({
 					value: e.channel,
-					label: d(e.channel)
+					label: et(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					c.value = e.value, a.value = "";
+					u.value = e.value, o.value = "";
 				}
 			}),
-			T(e, {
+			x(t, {
 				name: "to",
-				label: L(q(h) ? "new.phone" : "new.address"),
-				value: l.value[h.channel] ?? K(h, t),
+				label: L(q(g) ? "new.phone" : "new.address"),
+				value: f.value[g.channel] ?? K(g, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => l.value = {
-					...l.value,
-					[h.channel]: e.value
+				onInput: ({ currentTarget: e }) => f.value = {
+					...f.value,
+					[g.channel]: e.value
 				}
 			}),
-			T(e, {
+			x(t, {
 				label: L("new.name"),
 				hint: L("new.optional"),
-				value: u.value,
+				value: p.value,
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => u.value = e.value
+				onInput: ({ currentTarget: e }) => p.value = e.value
 			}),
-			T(li, {
-				channel: h,
-				name: u.value.trim(),
-				text: f.value,
-				onText: (e) => f.value = e
-			}, h.channel)
+			x(li, {
+				channel: g,
+				name: p.value.trim(),
+				text: m.value,
+				onText: (e) => m.value = e
+			}, g.channel)
 		]
 	}) : null;
 }
@@ -484,42 +484,42 @@ var ci = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function li({ channel: t, name: n, text: r, onText: i }) {
-	let a = t.templates.length > 0, o = w(a && t.has_window);
-	return T(O, { children: [a && T("fieldset", {
+function li({ channel: e, name: n, text: r, onText: a }) {
+	let o = e.templates.length > 0, s = b(o && e.has_window);
+	return x(i, { children: [o && x("fieldset", {
 		class: "switch first-message",
-		children: [T("legend", {
+		children: [x("legend", {
 			class: "unseen",
 			children: L("new.kind")
-		}), [!0, !1].map((e) => T("label", { children: [T("input", {
+		}), [!0, !1].map((e) => x("label", { children: [x("input", {
 			type: "radio",
 			name: "kind",
-			checked: o.value === e,
-			onChange: () => o.value = e
+			checked: s.value === e,
+			onChange: () => s.value = e
 		}), L(e ? "template.open" : "new.text")] }, e))]
-	}), o.value ? T(U, { templates: ci(t, n) }) : T(O, { children: [T(e, {
+	}), s.value ? x(U, { templates: ci(e, n) }) : x(i, { children: [x(t, {
 		label: L("new.message"),
 		lines: 4,
 		value: r,
 		required: !0,
-		onInput: ({ currentTarget: e }) => i(e.value)
-	}), T("p", {
+		onInput: ({ currentTarget: e }) => a(e.value)
+	}), x("p", {
 		class: "channel-status",
-		children: [t.has_window && T("span", { children: L("new.needsWindow") }), z(t.kind) && T(B, { text: r })]
+		children: [e.has_window && x("span", { children: L("new.needsWindow") }), z(e.kind) && x(B, { text: r })]
 	})] })] });
 }
 // src/channels/session.ts
-var J = ([e]) => e?.type === "created" && e.channel || "", Y = (e) => _("GET /v1/sessions/{session}/channel", { path: { session: e } }), ui = [
+var J = ([e]) => e?.type === "created" && e.channel || "", Y = (e) => d("GET /v1/sessions/{session}/channel", { path: { session: e } }), ui = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
 function di({ session: e, events: t, outbox: n }) {
-	let r = J(t.value), i = t.value.findLast((e) => le(e) !== null || ui.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return E(async () => r ? Y(e) : null, `${e} ${r}`, o).data.value;
+	let r = J(t.value), i = t.value.findLast((e) => S(e) !== null || ui.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return D(async () => r ? Y(e) : null, `${e} ${r}`, o).data.value;
 }
-var ea = (e) => b(() => u(() => nr(e, i.value)), [e]).value;
+var ea = (e) => m(() => T(() => nr(e, o.value)), [e]).value;
 // src/channels/timeline/amendments.ts
 function ta(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
@@ -630,7 +630,7 @@ function sa(e, t) {
 // src/channels/timeline/view.ts
 var ca = new WeakMap();
 function Q(e) {
-	let t = ca.get(e) ?? u(() => {
+	let t = ca.get(e) ?? T(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
 			...ta(t),
@@ -670,24 +670,24 @@ var ua = new Map([
 ]);
 function $(e, t) {
 	if (!("external" in e && e.external)) return nn(e, t);
-	let n = ua.get(r(Q(t).peek().channel)?.kind);
+	let n = ua.get(g(Q(t).peek().channel)?.kind);
 	return n ? L("message.fromApp", { app: n }) : L("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
 function da({ model: e, seq: t }) {
 	let { bySeq: n, amendments: r } = Q(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
-	return T("blockquote", {
+	return x("blockquote", {
 		class: "quote",
 		children: [
-			T("span", {
+			x("span", {
 				class: "unseen",
 				children: [L("quote.label"), " "]
 			}),
-			o?.nick && T("b", { children: en(o) }),
-			T("span", {
+			o?.nick && x("b", { children: en(o) }),
+			x("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (le(a) ?? la(a, e))) ?? L("quote.missing")
+				children: (a && (S(a) ?? la(a, e))) ?? L("quote.missing")
 			})
 		]
 	});
@@ -695,31 +695,31 @@ function da({ model: e, seq: t }) {
 // src/channels/timeline/Files.tsx
 function eo({ event: e, failure: t }) {
 	let n = t && (`file.failed.${t}` in I ? t : "unavailable");
-	return T(O, { children: [T("p", {
+	return x(i, { children: [x("p", {
 		class: "row",
 		children: [
-			T(oe, { size: "large" }),
-			T("span", {
+			x(ae, { size: "large" }),
+			x("span", {
 				class: "cut",
 				dir: "auto",
 				children: e.name || L("file.unnamed")
 			}),
-			e.bytes !== void 0 && T("span", {
+			e.bytes !== void 0 && x("span", {
 				class: "soft",
-				children: se(e.bytes)
+				children: ot(e.bytes)
 			})
 		]
-	}), T("p", {
+	}), x("p", {
 		class: `small-text ${n ? "trouble" : "soft"}`,
 		children: L(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
 function to({ model: e, seq: t, name: n }) {
-	let r = w(""), i = w(!1), a = p(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return ee(() => void o(!1), [t]), i.value ? T("p", {
+	let r = b(""), i = b(!1), a = s(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return O(() => void o(!1), [t]), i.value ? x("p", {
 		class: "small-text soft",
 		children: L("file.unplayable")
-	}) : r.value ? T("audio", {
+	}) : r.value ? x("audio", {
 		controls: !0,
 		preload: "metadata",
 		src: r.value,
@@ -738,39 +738,39 @@ function to({ model: e, seq: t, name: n }) {
 }
 // src/channels/timeline/Status.tsx
 var no = {
-	sending: o,
-	retrying: o,
+	sending: l,
+	retrying: l,
 	sent: ct,
-	delivered: n,
-	read: n,
+	delivered: r,
+	read: r,
 	skipped: re,
-	failed: ot
+	failed: y
 };
 function ro({ delivery: e, lacksReceipts: t, onResend: n }) {
-	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = no[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in I ? L(`reason.${a}`) : "";
-	return T(O, { children: [
-		c && T("span", { children: L("status.fallback") }),
-		s && i && T("span", { children: [
-			T(ae, { size: "small" }),
+	let { status: r, reached: a, reason: o, code: s, duplicated: c, fallback: l } = e, u = no[r], d = r === "sent" && t, f = r === "failed", p = o && `reason.${o}` in I ? L(`reason.${o}`) : "";
+	return x(i, { children: [
+		l && x("span", { children: L("status.fallback") }),
+		c && a && x("span", { children: [
+			x(ie, { size: "small" }),
 			" ",
 			L("status.duplicated")
 		] }),
-		d && i && i !== "sent" && T("span", { children: L(`status.${i}`) }),
-		T("span", {
+		f && a && a !== "sent" && x("span", { children: L(`status.${a}`) }),
+		x("span", {
 			class: `delivery ${r}`,
-			title: u ? L("status.final") : o && L("status.code", { code: o }),
+			title: d ? L("status.final") : s && L("status.code", { code: s }),
 			children: [
-				T(l, { size: "small" }),
+				x(u, { size: "small" }),
 				" ",
 				L(`status.${r}`),
-				f && `${r === "retrying" ? "." : ":"} ${f}`,
-				u && T("span", {
+				p && `${r === "retrying" ? "." : ":"} ${p}`,
+				d && x("span", {
 					class: "unseen",
 					children: [". ", L("status.final")]
 				})
 			]
 		}),
-		d && n && T(x, {
+		f && n && x(w, {
 			small: !0,
 			onClick: n,
 			children: L("status.resend")
@@ -778,58 +778,58 @@ function ro({ delivery: e, lacksReceipts: t, onResend: n }) {
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var io = ie({});
+var io = u({});
 function ao(e) {
-	let { row: t, model: n } = e, r = l(io), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i) return T(j, { ...e });
-	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Q(n).value, u = a.type === "message_deleted", d = !u && o.get(a.seq) || {}, f = s.get(a.seq), p = n.party(a.by)?.role === "customer" && !("external" in a && a.external), m = t.kind === "file" ? t.event : d.file, h = c !== "" && a.audience === "all", g = [
+	let { row: t, model: n } = e, r = _(io), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !i) return x(j, { ...e });
+	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Q(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
 		"entry",
-		p ? "inbound" : "outbound",
-		h && "on-channel",
-		d.isRetracted && "retracted"
+		f ? "inbound" : "outbound",
+		m && "on-channel",
+		u.isRetracted && "retracted"
 	];
-	return T("div", {
-		class: g.filter(Boolean).join(" "),
-		"data-status": f?.status,
+	return x("div", {
+		class: h.filter(Boolean).join(" "),
+		"data-status": d?.status,
 		children: [
-			"reply_to" in a && a.reply_to !== void 0 && T(da, {
+			"reply_to" in a && a.reply_to !== void 0 && x(da, {
 				model: n,
 				seq: a.reply_to
 			}),
-			T("div", {
+			x("div", {
 				class: "entry-row",
 				children: [
-					m ? T(so, {
-						file: m,
+					p ? x(so, {
+						file: p,
 						model: n,
-						isGone: d.isGone === !0
-					}) : t.kind === "line" ? T(lo, {
+						isGone: u.isGone === !0
+					}) : t.kind === "line" ? x(lo, {
 						event: a,
 						model: n,
-						amendment: d
-					}) : T(j, { ...e }),
-					r.onQuote && h && !u && T(x, {
+						amendment: u
+					}) : x(j, { ...e }),
+					r.onQuote && m && !l && x(w, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: et,
+						icon: at,
 						iconLabel: L("message.reply"),
 						onClick: () => r.onQuote?.(a.seq)
 					}),
-					r.canWrite && !c && !d.isRetracted && a.type === "message" && n.isMine(a.by) && T(es, {
+					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && x(es, {
 						event: a,
 						model: n
 					})
 				]
 			}),
-			d.caption && T(co, { text: d.caption }),
-			T("div", {
+			u.caption && x(co, { text: u.caption }),
+			x("div", {
 				class: "entry-notes",
-				children: [T(uo, {
+				children: [x(uo, {
 					event: a,
-					amendment: d
-				}), f && T(ro, {
-					delivery: f,
+					amendment: u
+				}), d && x(ro, {
+					delivery: d,
 					lacksReceipts: r.lacksReceipts === !0,
 					onResend: r.canWrite ? () => oo(n, "resend", a.seq) : void 0
 				})]
@@ -845,14 +845,14 @@ function oo(e, t, n) {
 	}));
 }
 function so({ file: e, model: t, isGone: n }) {
-	return T(rn, {
+	return x(rn, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
 		author: $(e, t),
 		whisper: M(e, t),
-		children: !n && e.mime.startsWith("audio/") && T(to, {
+		children: !n && e.mime.startsWith("audio/") && x(to, {
 			model: t,
 			seq: e.seq,
 			name: e.name
@@ -860,95 +860,95 @@ function so({ file: e, model: t, isGone: n }) {
 	});
 }
 function co({ text: e }) {
-	return T("div", {
+	return x("div", {
 		class: "entry-row",
-		children: T("div", {
+		children: x("div", {
 			class: "message theirs customer",
-			children: T("div", {
+			children: x("div", {
 				class: "what",
-				children: T("p", {
+				children: x("p", {
 					class: "text",
 					dir: "auto",
-					children: T(ut, { text: e })
+					children: x(ut, { text: e })
 				})
 			})
 		})
 	});
 }
 function lo({ event: e, model: t, amendment: n }) {
-	return T("div", {
+	return x("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [T("div", {
+		children: [x("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? T(O, { children: [T("p", {
+			children: e.type === "attachment_pending" ? x(i, { children: [x("p", {
 				class: "author",
 				children: $(e, t)
-			}), T(eo, {
+			}), x(eo, {
 				event: e,
 				failure: n.failure
-			})] }) : T("p", {
+			})] }) : x("p", {
 				class: "text soft",
 				children: L("message.unsent")
 			})
-		}), T("span", {
+		}), x("span", {
 			class: "at",
-			children: T("time", {
+			children: x("time", {
 				dateTime: e.at,
-				title: y(e.at),
-				children: ue(e.at)
+				title: E(e.at),
+				children: le(e.at)
 			})
 		})]
 	});
 }
 function uo({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return T(O, { children: [
-		[...t ?? []].map(([e, t]) => T("span", {
+	return x(i, { children: [
+		[...t ?? []].map(([e, t]) => x("span", {
 			class: "reaction",
-			children: [T("span", {
+			children: [x("span", {
 				class: "unseen",
 				children: [L("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && T("span", { children: L("message.edited") }),
-		r && T("span", { children: L("message.retracted") }),
-		e.type === "message" && e.template && T("span", { children: L("message.template", { name: C(e.template.key) }) })
+		n && x("span", { children: L("message.edited") }),
+		r && x("span", { children: L("message.retracted") }),
+		e.type === "message" && e.template && x("span", { children: L("message.template", { name: C(e.template.key) }) })
 	] });
 }
-function es({ event: e, model: t }) {
-	let n = w(!1), r = w(0), i = m(Q(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - h.now() : 0;
-	return ee(() => {
-		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
+function es({ event: t, model: n }) {
+	let r = b(!1), i = b(0), a = c(Q(n).peek().service)?.retract_within_s ?? 0, o = Date.parse(t.at) + a * 1e3, s = a > 0 && i.value !== o ? o - e.now() : 0;
+	return O(() => {
+		let e = s > 0 ? setTimeout(() => i.value = o, s) : void 0;
 		return () => clearTimeout(e);
-	}, [a]), o <= 0 ? null : T(x, {
-		bare: !n.value,
+	}, [o]), s <= 0 ? null : x(w, {
+		bare: !r.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			n.value && oo(t, "retract", e.seq), n.value = !n.value;
+			r.value && oo(n, "retract", t.seq), r.value = !r.value;
 		},
-		onBlur: () => n.value = !1,
-		children: L(n.value ? "message.retractSure" : "message.retract")
+		onBlur: () => r.value = !1,
+		children: L(r.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
 function ts({ model: e, describe: t = an, canWrite: n, onQuote: r, ...i }) {
-	let { session: a } = e, { channel: o } = Q(e).value, s = b(() => u(() => Q(e).value.events), [e]), l = c((e, n) => {
+	let { session: a } = e, { channel: o } = Q(e).value, s = m(() => T(() => Q(e).value.events), [e]), c = h((e, n) => {
 		let r = la(e, n);
 		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: d } = E(async () => o ? Y(a) : null, `${a} ${o}`), f = d.value?.capabilities != null && !d.value.receipts;
-	return T(io.Provider, {
+	}, [t]), { data: l } = D(async () => o ? Y(a) : null, `${a} ${o}`), u = l.value?.capabilities != null && !l.value.receipts;
+	return x(io.Provider, {
 		value: {
 			canWrite: n,
 			onQuote: r,
-			lacksReceipts: f
+			lacksReceipts: u
 		},
-		children: T(dt, {
+		children: x(dt, {
 			...i,
 			model: e,
 			events: s,
 			Row: ao,
-			describe: l,
+			describe: c,
 			author: $,
 			whisper: (e, t) => M(e.event, t),
 			original: tn
@@ -958,4 +958,4 @@ function ts({ model: e, describe: t = an, canWrite: n, onQuote: r, ...i }) {
 function ns({ frame: e }) {
 	return e.template ? L("message.template", { name: C(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
 }
-export { P as _, Y as a, ai as c, ni as d, dr as f, L as g, cr as h, ta as i, si as l, sr as m, ns as n, ea as o, or as p, da as r, di as s, ts as t, G as u, cn as v, sn as y };
+export { F as _, Y as a, ai as c, ni as d, dr as f, L as g, cr as h, ta as i, si as l, sr as m, ns as n, ea as o, or as p, da as r, di as s, ts as t, G as u, sn as v, N as y };

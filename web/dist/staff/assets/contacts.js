@@ -1,8 +1,8 @@
-import { A as e, Et as t, Ft as n, Gt as r, J as i, Nt as a, O as o, Pn as s, Rn as c, Tt as l, U as u, Ut as d, Vt as f, Yt as p, Z as m, Zt as h, b as g, bn as _, bt as v, ct as y, et as b, f as ee, fn as x, jn as S, k as C, mn as w, nt as te, on as T, pn as ne, q as re, tn as E, v as D, vt as ie, wn as O, wt as k, x as ae, xn as A, xt as oe, y as j, yn as se, zn as M } from "./shared.js";
+import { A as e, Bn as t, Dt as n, Et as r, Fn as i, Ht as a, It as o, J as s, Kt as c, Mn as l, O as u, Pt as d, Qt as f, Sn as p, St as m, Tn as h, Tt as g, U as _, Wt as v, Xt as y, Z as b, b as x, bn as S, et as C, f as ee, hn as w, k as T, lt as E, mn as D, nn as O, pn as te, q as ne, rt as re, sn as k, v as A, x as ie, xn as ae, xt as oe, y as j, yt as se, zn as M } from "./shared.js";
 import { D as N, E as P, O as F, b as I, k as ce, n as le, x as ue } from "./talk.js";
 import { v as de, y as et } from "./channels.js";
 // src/contacts/i18n.ts
-var L = _({
+var L = ae({
 	unnamed: "Unnamed contact",
 	verified: "Verified",
 	unverified: "Unverified",
@@ -62,7 +62,7 @@ var L = _({
 	"merge.current": "This contact",
 	"merge.value": "{name}: value to keep",
 	"merge.go": "Merge"
-}, { de: () => se(() => import("./contacts-de.js"), [], import.meta.url) }), tt = [
+}, { de: () => S(() => import("./contacts-de.js"), [], import.meta.url) }), tt = [
 	"identity",
 	"channel",
 	"customer",
@@ -78,7 +78,7 @@ function R(e) {
 	let r = t.replace(/[._-]+/g, " ").trim();
 	return r.charAt(0).toLocaleUpperCase() + r.slice(1);
 }
-var z = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? L("unnamed"), B = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => A(e)).join(", "), nt = (e, t = {}) => ({
+var z = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? L("unnamed"), B = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => p(e)).join(", "), nt = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
@@ -115,11 +115,11 @@ function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
 	}));
 }
 function ot({ contact: e, profile: t, onClose: n }) {
-	let { current: r } = s(t), i = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+	let { current: r } = i(t), a = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), a = O(i), o = O(at(r)), { busy: c, error: l, run: u } = g(), d = async () => {
+	})), o = h(a), s = h(at(r)), { busy: c, error: l, run: u } = x(), d = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -127,69 +127,69 @@ function ot({ contact: e, profile: t, onClose: n }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(r.attributes, o.value),
-			add_identifiers: W(a.value, i),
-			remove_identifiers: W(i, a.value)
+			}(r.attributes, s.value),
+			add_identifiers: W(o.value, a),
+			remove_identifiers: W(a, o.value)
 		};
 		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && n();
 	};
-	return k(N, {
+	return g(N, {
 		title: L("edit.title"),
 		action: L("save"),
 		disabled: c.value,
 		error: l.value,
 		onSubmit: () => void d(),
 		onClose: n,
-		children: [k(G, {
+		children: [g(G, {
 			kind: "attribute",
+			rows: s.value,
+			onChange: (e) => s.value = e
+		}), g(G, {
+			kind: "identifier",
 			rows: o.value,
 			onChange: (e) => o.value = e
-		}), k(G, {
-			kind: "identifier",
-			rows: a.value,
-			onChange: (e) => a.value = e
 		})]
 	});
 }
 function G({ kind: e, rows: t, onChange: n }) {
-	let r = s(null), i = (e, r) => n(t.map((t, n) => n === e ? {
+	let r = i(null), a = (e, r) => n(t.map((t, n) => n === e ? {
 		...t,
 		...r
 	} : t));
-	return k("fieldset", {
+	return g("fieldset", {
 		ref: r,
 		class: "options",
 		children: [
-			k("legend", { children: L(`edit.${e}s`) }),
-			t.map((r, a) => k("div", {
+			g("legend", { children: L(`edit.${e}s`) }),
+			t.map((r, i) => g("div", {
 				class: "contact-row",
 				children: [
-					k(st, {
+					g(st, {
 						kind: e,
 						row: r,
-						onChange: (e) => i(a, { key: e })
+						onChange: (e) => a(i, { key: e })
 					}),
-					k("input", {
+					g("input", {
 						class: "field",
 						dir: "auto",
 						"aria-label": r.isStored ? R(r.key) : L(`edit.${e}Value`),
 						value: r.value,
 						placeholder: r.inherited,
-						onInput: ({ currentTarget: e }) => i(a, { value: e.value })
+						onInput: ({ currentTarget: e }) => a(i, { value: e.value })
 					}),
-					k(C, {
+					g(T, {
 						bare: !0,
 						small: !0,
-						icon: u,
+						icon: _,
 						iconLabel: L("edit.remove", { name: r.value || R(r.key) }),
 						onClick: () => n(t.filter((e) => e !== r))
 					})
 				]
-			}, a)),
-			k(C, {
+			}, i)),
+			g(T, {
 				bare: !0,
 				small: !0,
-				icon: y,
+				icon: E,
 				onClick: () => {
 					n([...t, {
 						key: e === "identifier" ? U[0] : "",
@@ -202,7 +202,7 @@ function G({ kind: e, rows: t, onChange: n }) {
 	});
 }
 function st({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return k("span", {
+	if (t.isStored) return g("span", {
 		class: "cut soft",
 		children: R(t.key)
 	});
@@ -211,14 +211,14 @@ function st({ kind: e, row: t, onChange: n }) {
 		"aria-label": L(`edit.${e}Key`),
 		value: t.key
 	};
-	return e === "attribute" ? k("input", {
+	return e === "attribute" ? g("input", {
 		...r,
 		required: t.value !== "",
 		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : k("select", {
+	}) : g("select", {
 		...r,
 		onChange: ({ currentTarget: e }) => n(e.value),
-		children: U.map((e) => k("option", {
+		children: U.map((e) => g("option", {
 			value: e,
 			children: R(e)
 		}, e))
@@ -231,14 +231,14 @@ var ct = 250, lt = 2, K = {
 	isDone: !1
 };
 function q(e) {
-	let t = e.trim(), n = O({
+	let t = e.trim(), n = h({
 		q: "",
 		...K
 	});
-	return c(() => {
+	return M(() => {
 		if (t.length < lt) return;
 		let e = !0, r = setTimeout(async () => {
-			let r = await f("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+			let r = await a("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
@@ -258,8 +258,8 @@ function q(e) {
 }
 // src/contacts/dialogs/FindDialog.tsx
 function ut({ title: t, hint: n, action: r, except: i, onSelect: a, onClose: o }) {
-	let s = O(""), c = O(""), { busy: l, error: u, run: d } = g(), f = q(s.value), p = f.contacts.filter(({ contact_id: e }) => e !== i), m = p.find(({ contact_id: e }) => e === c.value);
-	return k(N, {
+	let s = h(""), c = h(""), { busy: l, error: u, run: d } = x(), f = q(s.value), p = f.contacts.filter(({ contact_id: e }) => e !== i), m = p.find(({ contact_id: e }) => e === c.value);
+	return g(N, {
 		title: t,
 		action: r,
 		disabled: !m || l.value,
@@ -267,24 +267,24 @@ function ut({ title: t, hint: n, action: r, except: i, onSelect: a, onClose: o }
 		onSubmit: () => m && void d(() => a(m)),
 		onClose: o,
 		children: [
-			n && k("p", {
+			n && g("p", {
 				class: "soft",
 				children: n
 			}),
-			k(e, {
+			g(e, {
 				label: L("find.label"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => s.value = e.value
 			}),
-			k("fieldset", {
+			g("fieldset", {
 				class: "options",
 				hidden: p.length === 0,
-				children: [k("legend", {
+				children: [g("legend", {
 					class: "unseen",
 					children: L("find.results")
-				}), k("div", {
+				}), g("div", {
 					class: "scrolls",
-					children: p.map((e) => k(F, {
+					children: p.map((e) => g(F, {
 						name: "contact",
 						value: e.contact_id,
 						checked: e === m,
@@ -294,7 +294,7 @@ function ut({ title: t, hint: n, action: r, except: i, onSelect: a, onClose: o }
 					}, e.contact_id))
 				})]
 			}),
-			k("p", {
+			g("p", {
 				class: "soft",
 				role: "status",
 				children: f.isDone && !f.error && L(p.length ? "find.count" : "find.none", { count: p.length })
@@ -304,7 +304,7 @@ function ut({ title: t, hint: n, action: r, except: i, onSelect: a, onClose: o }
 }
 // src/contacts/dialogs/MergeDialog.tsx
 function dt({ contact: e, profile: t, other: n, onClose: r }) {
-	let i = O(!1), a = O(new Map()), { busy: o, error: s, run: c } = g(), [l, u] = i.value ? [n, t] : [t, n], d = function(e, t) {
+	let i = h(!1), a = h(new Map()), { busy: o, error: s, run: c } = x(), [l, u] = i.value ? [n, t] : [t, n], d = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -320,7 +320,7 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 		let t = Object.fromEntries(d.map(({ key: e, kept: t }) => [e, t]));
 		await c(() => e.merge(l.contact_id, u.contact_id, t)) && r();
 	};
-	return k(N, {
+	return g(N, {
 		title: L("merge.title"),
 		action: L("merge.go"),
 		disabled: o.value,
@@ -328,13 +328,13 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 		onSubmit: () => void f(),
 		onClose: r,
 		children: [
-			k("p", {
+			g("p", {
 				class: "soft",
 				children: L("merge.hint")
 			}),
-			k("fieldset", {
+			g("fieldset", {
 				class: "options",
-				children: [k("legend", { children: L("merge.survivor") }), [t, n].map((e) => k(F, {
+				children: [g("legend", { children: L("merge.survivor") }), [t, n].map((e) => g(F, {
 					name: "survivor",
 					value: e.contact_id,
 					checked: e === l,
@@ -344,9 +344,9 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 					children: z(e)
 				}, e.contact_id))]
 			}),
-			d.map(({ key: e, values: t, kept: n }) => k("fieldset", {
+			d.map(({ key: e, values: t, kept: n }) => g("fieldset", {
 				class: "options",
-				children: [k("legend", { children: L("merge.value", { name: R(e) }) }), t.map((t) => k(F, {
+				children: [g("legend", { children: L("merge.value", { name: R(e) }) }), t.map((t) => g(F, {
 					name: `value.${e}`,
 					value: t,
 					checked: t === n,
@@ -360,12 +360,12 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 // src/contacts/model.ts
 var en = 25, tn = class {
 	constructor(e, t = "") {
-		h(this, "through", void 0), h(this, "profile", void 0), h(this, "history", void 0), h(this, "notes", void 0), h(this, "requestedId", void 0), this.requestedId = e, this.through = t;
+		f(this, "through", void 0), f(this, "profile", void 0), f(this, "history", void 0), f(this, "notes", void 0), f(this, "requestedId", void 0), this.requestedId = e, this.through = t;
 		let n = {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new D(() => f("GET /v1/contacts/{contact}", n)), this.history = new D(() => this.readHistory(e, "")), this.notes = new D(() => f("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new A(() => a("GET /v1/contacts/{contact}", n)), this.history = new A(() => this.readHistory(e, "")), this.notes = new A(() => a("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -396,11 +396,11 @@ var en = 25, tn = class {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await r("PATCH /v1/contacts/{contact}", {
+			await c("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: E(),
+					id: O(),
 					...e
 				}
 			});
@@ -413,20 +413,20 @@ var en = 25, tn = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof p && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof y && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await r("POST /v1/contacts/{contact}/notes", {
+		await c("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: E(),
+				id: O(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await r("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await c("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -435,24 +435,24 @@ var en = 25, tn = class {
 		}), await this.notes.load();
 	}
 	async merge(e, t, n) {
-		let i = {
+		let r = {
 			...this.target(),
 			path: { contact: e }
 		};
-		await r("POST /v1/contacts/{contact}/merge", {
-			...i,
+		await c("POST /v1/contacts/{contact}/merge", {
+			...r,
 			body: {
-				id: E(),
+				id: O(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await r("POST /v1/contacts/{contact}/split", {
+		await c("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: E(),
+				id: O(),
 				member: e
 			}
 		}), await this.load();
@@ -469,62 +469,62 @@ var en = 25, tn = class {
 			cursor: t,
 			limit: en
 		};
-		return f("GET /v1/contacts/{contact}/history", {
+		return a("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
 function J(e, t = "", n = null) {
-	let r = S(() => new tn(e, t), [e, t]);
-	return c(() => (r.load(), () => r.cancel()), [r, n]), r;
+	let r = l(() => new tn(e, t), [e, t]);
+	return M(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
 async function Y(e, t) {
-	await r("POST /v1/sessions/{session}/identify", {
+	await c("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: E(),
+			id: O(),
 			contact_id: t
 		}
 	});
 }
 // src/contacts/sections/Facts.tsx
 function X({ label: e, children: t }) {
-	return k("div", { children: [k("dt", { children: e }), k("dd", { children: t })] });
+	return g("div", { children: [g("dt", { children: e }), g("dd", { children: t })] });
 }
 function Z({ name: e, value: t }) {
-	return k("div", { children: [k("dt", { children: R(e) }), k("dd", {
+	return g("div", { children: [g("dt", { children: R(e) }), g("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? ne(t) : k(I, { text: t })
+		children: /(^|\.)language$/.test(e) ? D(t) : g(I, { text: t })
 	})] });
 }
 function Q({ identifiers: e }) {
-	return k(M, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => k(X, {
+	return g(t, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => g(X, {
 		label: R(e),
-		children: k("span", {
+		children: g("span", {
 			class: "row",
-			children: [k("span", {
+			children: [g("span", {
 				class: "cut grow",
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), k(nn, { verified: r })]
+			}), g(nn, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
 function nn({ verified: e }) {
 	let t = L(e ? "verified" : "unverified");
-	return k("span", {
+	return g("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? k(v, {
+		children: e ? g(oe, {
 			size: "small",
 			class: "proved"
-		}) : k(ie, {
+		}) : g(se, {
 			size: "small",
 			class: "soft"
 		})
@@ -533,29 +533,29 @@ function nn({ verified: e }) {
 // src/contacts/sections/History.tsx
 var rn = 4;
 function an({ contact: e, session: t, selected: n, onOpen: r }) {
-	let i = O(!1), { busy: a, error: o, run: s } = g(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
+	let i = h(!1), { busy: a, error: o, run: s } = x(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
 	if (u.length === 0 && !l) return null;
 	let d = i.value ? u : u.slice(0, rn);
-	return k("section", {
+	return g("section", {
 		class: "contact-section contact-history",
 		children: [
-			k("h2", { children: [L("history.title"), k("span", {
+			g("h2", { children: [L("history.title"), g("span", {
 				class: "small-text soft",
 				children: l ? `${u.length}+` : u.length
 			})] }),
-			k("ul", {
+			g("ul", {
 				class: "past",
-				children: d.map((e) => k("li", { children: [e.record && k(on, {
+				children: d.map((e) => g("li", { children: [e.record && g(on, {
 					entry: e,
 					record: e.record,
 					selected: n,
 					onOpen: r
-				}), e.item && k(cn, {
+				}), e.item && g(cn, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(d.length < u.length || l) && k(C, {
+			(d.length < u.length || l) && g(T, {
 				bare: !0,
 				small: !0,
 				disabled: a.value,
@@ -564,123 +564,123 @@ function an({ contact: e, session: t, selected: n, onOpen: r }) {
 				},
 				children: L("showMore")
 			}),
-			k(P, { text: o.value })
+			g(P, { text: o.value })
 		]
 	});
 }
-function on({ entry: e, record: t, selected: r, onOpen: i }) {
-	let { session: o, service: s, disposition: c, last_agent: u, channel: d } = t, f = [
-		n(s),
-		c && a(c),
-		u && l(u)
+function on({ entry: e, record: t, selected: n, onOpen: i }) {
+	let { session: a, service: s, disposition: c, last_agent: l, channel: u } = t, f = [
+		o(s),
+		c && d(c),
+		l && r(l)
 	].filter(Boolean).join(", ");
-	return k("button", {
+	return g("button", {
 		type: "button",
-		"aria-current": r === o ? "true" : void 0,
+		"aria-current": n === a ? "true" : void 0,
 		title: f,
 		onClick: () => i(t),
 		children: [
-			k(et, {
-				channel: d,
+			g(et, {
+				channel: u,
 				size: "small"
 			}),
-			k("span", {
+			g("span", {
 				class: "cut",
 				children: [
-					H(e) && k("b", { children: [L("history.open"), " "] }),
-					k(de, {
-						channel: d,
+					H(e) && g("b", { children: [L("history.open"), " "] }),
+					g(de, {
+						channel: u,
 						bare: !0
 					}),
 					" ",
 					f
 				]
 			}),
-			k($, { at: e.at })
+			g($, { at: e.at })
 		]
 	});
 }
-var sn = new Map([["call", b], ["email", te]]);
-function cn({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = O(!1), o = sn.get(t) ?? m;
-	return k(M, { children: [k("button", {
+var sn = new Map([["call", C], ["email", re]]);
+function cn({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
+	let o = h(!1), s = sn.get(n) ?? b;
+	return g(t, { children: [g("button", {
 		type: "button",
-		"aria-expanded": a.value,
-		onClick: () => a.value = !a.value,
+		"aria-expanded": o.value,
+		onClick: () => o.value = !o.value,
 		children: [
-			k(o, { size: "small" }),
-			k("span", {
+			g(s, { size: "small" }),
+			g("span", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: r
 			}),
-			k($, { at: e })
+			g($, { at: e })
 		]
-	}), a.value && k("p", {
+	}), o.value && g("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: k(I, { text: [
-			`${R(t)}: ${n}`,
-			r,
-			i
+		children: g(I, { text: [
+			`${R(n)}: ${r}`,
+			i,
+			a
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var $ = ({ at: e }) => k("time", {
+var $ = ({ at: e }) => g("time", {
 	dateTime: e,
-	title: x(e),
+	title: te(e),
 	children: w(e)
 });
 // src/contacts/sections/Links.tsx
 function ln({ session: e, revision: t }) {
-	let { data: n } = ae(() => f("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return n.value?.links.length ? k("div", {
+	let { data: n } = ie(() => a("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
+	return n.value?.links.length ? g("div", {
 		class: "contact-links",
-		children: [n.value.links.map(({ name: e, title: t, url: n }) => k("a", {
+		children: [n.value.links.map(({ name: e, title: t, url: n }) => g("a", {
 			class: "button low",
 			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [k(i, { size: "small" }), k("span", {
+			children: [g(s, { size: "small" }), g("span", {
 				class: "cut",
 				children: t
 			})]
-		}, e)), !n.value.verified && k("p", {
+		}, e)), !n.value.verified && g("p", {
 			class: "row small-text",
-			children: [k(oe, { size: "small" }), L("links.unverified")]
+			children: [g(m, { size: "small" }), L("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
 var un = 2;
 function dn({ contact: e, readOnly: t }) {
-	let n = O(!1), r = O(!1), { busy: i, error: a, run: o } = g(), s = e.notes.data.value?.notes;
+	let n = h(!1), r = h(!1), { busy: i, error: a, run: o } = x(), s = e.notes.data.value?.notes;
 	if (!s || t && s.length === 0) return null;
 	let c = r.value ? s : s.slice(0, un);
-	return k("section", {
+	return g("section", {
 		class: "contact-section contact-notes",
 		children: [
-			k("h2", { children: [L("notes.title"), !t && !n.value && k(C, {
+			g("h2", { children: [L("notes.title"), !t && !n.value && g(T, {
 				bare: !0,
 				small: !0,
-				icon: y,
+				icon: E,
 				"aria-label": L("notes.addLong"),
 				onClick: () => n.value = !0,
 				children: L("notes.add")
 			})] }),
-			n.value && k(tr, {
+			n.value && g(tr, {
 				busy: i.value,
 				onSave: async (t) => {
 					(!t || await o(() => e.addNote(t))) && (n.value = !1);
 				},
 				onCancel: () => n.value = !1
 			}),
-			k(P, { text: a.value }),
-			c.map((n) => k(er, {
+			g(P, { text: a.value }),
+			c.map((n) => g(er, {
 				note: n,
 				onDelete: n.deletable && !t ? () => void o(() => e.deleteNote(n.note_id)) : null
 			}, n.note_id)),
-			c.length < s.length && k(C, {
+			c.length < s.length && g(T, {
 				bare: !0,
 				small: !0,
 				onClick: () => r.value = !0,
@@ -689,85 +689,85 @@ function dn({ contact: e, readOnly: t }) {
 		]
 	});
 }
-function er({ note: { text: e, author: t, at: n }, onDelete: r }) {
-	let i = O(!1), a = t.startsWith("agent:") ? l(t.slice(6)) : t.replace(/^key:/, "");
-	return k("div", {
+function er({ note: { text: e, author: t, at: n }, onDelete: i }) {
+	let a = h(!1), o = t.startsWith("agent:") ? r(t.slice(6)) : t.replace(/^key:/, "");
+	return g("div", {
 		class: "saved-note",
-		children: [k(ue, {
+		children: [g(ue, {
 			text: e,
 			markdown: !0
-		}), k("div", {
+		}), g("div", {
 			class: "row",
-			children: [k("span", {
+			children: [g("span", {
 				class: "small-text soft grow",
 				children: [
-					a,
+					o,
 					", ",
 					w(n)
 				]
-			}), r && k(C, {
+			}), i && g(T, {
 				small: !0,
-				...i.value ? {} : {
+				...a.value ? {} : {
 					bare: !0,
-					icon: u,
+					icon: _,
 					iconLabel: L("notes.delete")
 				},
-				onClick: i.value ? r : () => i.value = !0,
-				onBlur: () => i.value = !1,
-				children: i.value && L("notes.confirm")
+				onClick: a.value ? i : () => a.value = !0,
+				onBlur: () => a.value = !1,
+				children: a.value && L("notes.confirm")
 			})]
 		})]
 	});
 }
 function tr({ busy: e, onSave: t, onCancel: n }) {
-	let r = s(null);
-	return c(() => r.current?.focus(), []), k("form", {
+	let r = i(null);
+	return M(() => r.current?.focus(), []), g("form", {
 		class: "new-note",
 		onSubmit: (e) => {
 			e.preventDefault(), t(r.current?.value.trim() ?? "");
 		},
-		children: [k("textarea", {
+		children: [g("textarea", {
 			ref: r,
 			class: "field",
 			rows: 2,
 			dir: "auto",
 			"aria-label": L("notes.text")
-		}), k("div", {
+		}), g("div", {
 			class: "row",
-			children: [k(C, {
+			children: [g(T, {
 				type: "submit",
 				small: !0,
 				disabled: e,
 				children: L("save")
-			}), k(C, {
+			}), g(T, {
 				bare: !0,
 				small: !0,
 				onClick: n,
-				children: T("form.cancel")
+				children: k("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
 function nr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
-	return t.length === 0 ? null : k("section", {
+	return t.length === 0 ? null : g("section", {
 		class: "contact-section",
-		children: [k("h2", { children: e }), k("ul", {
+		children: [g("h2", { children: e }), g("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: t.map((e) => k("li", {
+			children: t.map((e) => g("li", {
 				class: "row",
-				children: [k("div", {
+				children: [g("div", {
 					class: "grow",
-					children: [k("p", {
+					children: [g("p", {
 						class: "cut",
 						dir: "auto",
 						children: z(e)
-					}), k("p", {
+					}), g("p", {
 						class: "cut small-text soft",
 						children: B(e)
 					})]
-				}), r && k(C, {
+				}), r && g(T, {
 					small: !0,
 					disabled: i,
 					"aria-label": `${n}: ${z(e)}`,
@@ -779,123 +779,123 @@ function nr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function rr({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: s, onOpen: c, children: l }) {
-	let u = O(null), { busy: d, error: f, run: p } = g(), { value: m } = e.profile.data, { value: h } = e.profile.problem, _ = m?.identifiers ?? [], v = m ? nt(m, n?.attributes) : n?.attributes ?? {}, y = m?.attributes.name ?? n?.name ?? (m ? z(m) : ""), b = Object.entries(v).filter(([e, t]) => (e !== "name" || t !== y) && !V(e, t, _)), x = !m && h?.code === "not_allowed" && h.details.field === "through", S = m !== null && !a, w = (e) => () => u.value = e;
-	return k(M, { children: [
-		k("section", {
+function rr({ contact: e, conversation: r, status: i, actions: a, readOnly: o = !1, selected: s, onOpen: c, children: l }) {
+	let d = h(null), { busy: f, error: p, run: m } = x(), { value: _ } = e.profile.data, { value: v } = e.profile.problem, y = _?.identifiers ?? [], b = _ ? nt(_, r?.attributes) : r?.attributes ?? {}, S = _?.attributes.name ?? r?.name ?? (_ ? z(_) : ""), C = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== S) && !V(e, t, y)), w = !_ && v?.code === "not_allowed" && v.details.field === "through", E = _ !== null && !o, D = (e) => () => d.value = e;
+	return g(t, { children: [
+		g("section", {
 			class: "contact-section contact-profile",
-			"data-contact": m?.contact_id,
+			"data-contact": _?.contact_id,
 			children: [
-				k("div", {
+				g("div", {
 					class: "row who",
 					children: [
-						k(o, {
-							name: y,
+						g(u, {
+							name: S,
 							class: "big"
 						}),
-						k("div", {
+						g("div", {
 							class: "grow",
-							children: [k("h2", {
+							children: [g("h2", {
 								dir: "auto",
-								children: y
-							}), r]
+								children: S
+							}), i]
 						}),
-						S && k(ee, {
+						E && g(ee, {
 							label: L("menu"),
-							icon: re,
+							icon: ne,
 							children: [
-								k(C, {
+								g(T, {
 									bare: !0,
-									onClick: w("edit"),
+									onClick: D("edit"),
 									children: L("edit.title")
 								}),
-								k(C, {
+								g(T, {
 									bare: !0,
-									onClick: w("find"),
+									onClick: D("find"),
 									children: L("merge.find")
 								}),
-								n && k(C, {
+								r && g(T, {
 									bare: !0,
-									onClick: w("link"),
+									onClick: D("link"),
 									children: L("link.title")
 								})
 							]
 						})
 					]
 				}),
-				k("div", {
+				g("div", {
 					class: "contact-actions",
-					children: i
+					children: a
 				}),
-				k("dl", {
+				g("dl", {
 					class: "facts",
 					children: [
-						k(Q, { identifiers: _ }),
-						b.map(([e, t]) => k(Z, {
+						g(Q, { identifiers: y }),
+						C.map(([e, t]) => g(Z, {
 							name: e,
 							value: t
 						}, e)),
 						l
 					]
 				}),
-				k(le, {
+				g(le, {
 					label: L("tags.title"),
 					addLabel: L("tags.add"),
-					tags: m?.tags ?? [],
-					available: t(n?.unit),
-					onChange: S ? (t) => void p(() => e.changeTags(t)) : void 0
+					tags: _?.tags ?? [],
+					available: n(r?.unit),
+					onChange: E ? (t) => void m(() => e.changeTags(t)) : void 0
 				}),
-				n && k(ln, {
-					session: n.session,
-					revision: n.revision
+				r && g(ln, {
+					session: r.session,
+					revision: r.revision
 				}),
-				x && !a && k("p", {
+				w && !o && g("p", {
 					class: "small-text soft",
 					children: L("notRouted")
 				}),
-				k(P, { text: f.value || (h && !a && !x ? j(h) : "") })
+				g(P, { text: p.value || (v && !o && !w ? j(v) : "") })
 			]
 		}),
-		k(nr, {
+		g(nr, {
 			title: L("duplicates.title"),
-			contacts: m?.duplicates ?? [],
+			contacts: _?.duplicates ?? [],
 			action: L("merge.go"),
-			onSelect: S ? (e) => u.value = { merge: e } : null
+			onSelect: E ? (e) => d.value = { merge: e } : null
 		}),
-		k(nr, {
+		g(nr, {
 			title: L("members.title"),
-			contacts: m?.members ?? [],
+			contacts: _?.members ?? [],
 			action: L("members.split"),
-			disabled: d.value,
-			onSelect: S ? (t) => void p(() => e.split(t.contact_id)) : null
+			disabled: f.value,
+			onSelect: E ? (t) => void m(() => e.split(t.contact_id)) : null
 		}),
-		k(an, {
+		g(an, {
 			contact: e,
-			session: n?.session,
+			session: r?.session,
 			selected: s,
 			onOpen: c
 		}),
-		k(dn, {
+		g(dn, {
 			contact: e,
-			readOnly: a
+			readOnly: o
 		}),
-		k(ir, {
+		g(ir, {
 			contact: e,
-			conversation: n,
-			open: u.value,
-			onChange: (e) => u.value = e
+			conversation: r,
+			open: d.value,
+			onChange: (e) => d.value = e
 		})
 	] });
 }
 function ir({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return k(ot, {
+	if (n === "edit") return g(ot, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return k(dt, {
+	if (typeof n == "object") return g(dt, {
 		contact: e,
 		profile: i,
 		other: n.merge,
@@ -904,7 +904,7 @@ function ir({ contact: e, conversation: t, open: n, onChange: r }) {
 	let o = async ({ contact_id: e }) => {
 		t && await Y(t.session, e), t?.onLinked?.(e), a();
 	}, s = n === "link";
-	return k(ut, {
+	return g(ut, {
 		title: L(s ? "link.title" : "merge.find"),
 		hint: s ? L("link.hint") : "",
 		action: L(s ? "link.go" : "merge.next"),
@@ -915,33 +915,33 @@ function ir({ contact: e, conversation: t, open: n, onChange: r }) {
 }
 // src/contacts/dialogs/ContactDialog.tsx
 function ar({ summary: e, conversation: t, actions: n, onOpen: r, onClose: i }) {
-	let { busy: a, error: o, run: s } = g(), c = async (t) => {
+	let { busy: a, error: o, run: s } = x(), c = async (t) => {
 		await s(() => Y(t, e.contact_id)) && i();
 	};
-	return k(ce, {
+	return g(ce, {
 		label: z(e),
 		class: "form-dialog contact-dialog",
 		onClose: i,
-		children: [d.value ? k(or, {
+		children: [v.value ? g(or, {
 			id: e.contact_id,
 			actions: n,
 			onOpen: r
-		}) : k(sr, {
+		}) : g(sr, {
 			summary: e,
 			actions: n
-		}), k("div", {
+		}), g("div", {
 			class: "contact-section",
-			children: [k(P, { text: o.value }), k("div", {
+			children: [g(P, { text: o.value }), g("div", {
 				class: "row actions",
-				children: [k(C, {
+				children: [g(T, {
 					onClick: i,
-					children: T("form.close")
-				}), t && k(C, {
+					children: k("form.close")
+				}), t && g(T, {
 					disabled: a.value,
 					onClick: () => void c(t.session),
-					children: k("span", {
+					children: g("span", {
 						class: "cut",
-						children: L("link.named", { name: A(t.name) })
+						children: L("link.named", { name: p(t.name) })
 					})
 				})]
 			})]
@@ -949,7 +949,7 @@ function ar({ summary: e, conversation: t, actions: n, onOpen: r, onClose: i }) 
 	});
 }
 function or({ id: e, actions: t, onOpen: n }) {
-	return k(rr, {
+	return g(rr, {
 		contact: J(e),
 		actions: t,
 		onOpen: n
@@ -957,38 +957,38 @@ function or({ id: e, actions: t, onOpen: n }) {
 }
 function sr({ summary: e, actions: t }) {
 	let n = z(e);
-	return k("section", {
+	return g("section", {
 		class: "contact-section",
 		children: [
-			k("div", {
+			g("div", {
 				class: "row who",
-				children: [k(o, {
+				children: [g(u, {
 					name: n,
 					class: "big"
-				}), k("div", {
+				}), g("div", {
 					class: "grow",
-					children: [k("h2", {
+					children: [g("h2", {
 						dir: "auto",
 						children: n
-					}), k("p", {
+					}), g("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(A).join(", ")
+						children: e.names.slice(1).map(p).join(", ")
 					})]
 				})]
 			}),
-			k("div", {
+			g("div", {
 				class: "contact-actions",
 				children: t
 			}),
-			k("dl", {
+			g("dl", {
 				class: "facts",
-				children: k(Q, { identifiers: e.identifiers })
+				children: g(Q, { identifiers: e.identifiers })
 			}),
-			k("p", {
+			g("p", {
 				class: "small-text soft",
 				children: L("summaryOnly")
 			})
 		]
 	});
 }
-export { J as a, z as c, X as i, rr as n, q as o, Z as r, B as s, ar as t };
+export { J as a, z as c, X as i, R as l, rr as n, q as o, Z as r, B as s, ar as t };

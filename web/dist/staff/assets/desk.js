@@ -1,9 +1,9 @@
-import { A as e, An as t, At as n, Bn as r, Bt as i, C as a, Cn as o, Ct as s, D as c, Dn as l, E as u, En as d, Et as f, F as p, Fn as m, Ft as h, G as g, Gt as _, H as v, I as y, It as b, Jt as x, Kt as S, L as C, M as w, Mn as T, Mt as E, N as ee, Nt as D, O as te, On as O, Pn as k, Pt as ne, Qt as re, Rn as A, S as ie, St as ae, T as oe, Tn as se, Tt as j, U as M, Vt as ce, Wt as N, X as le, Yt as ue, Z as de, Zt as P, _t as fe, a as pe, an as me, at as he, b as ge, bn as _e, bt as et, c as tt, cn as nt, ct as rt, d as it, dn as F, dt as at, f as ot, ft as st, g as ct, gt as lt, h as ut, hn as dt, ht as ft, it as pt, j as mt, jn as I, jt as ht, k as L, kn as R, kt as z, l as gt, ln as B, mn as _t, o as en, on as tn, p as nn, pt as rn, rt as an, s as on, sn, tn as cn, tt as ln, un, ut as dn, v as fn, vn as pn, vt as mn, w as hn, wn as V, wt as H, x as gn, xn as U, xt as _n, y as er, yn as tr, yt as nr, z as rr, zn as W, zt as ir } from "./shared.js";
-import { _ as ar, a as or, c as sr, d as cr, f as lr, g as ur, h as dr, l as fr, m as pr, n as mr, o as hr, p as gr, r as _r, s as ei, t as ti, u as ni, v as G, y as ri } from "./channels.js";
-import { a as ii, c as ai, i as oi, n as si, o as ci, r as li, s as ui, t as di } from "./contacts.js";
-import { A as fi, C as pi, D as mi, O as hi, S as gi, T as _i, _ as ea, a as ta, c as na, g as ra, i as ia, j as aa, k as oa, m as sa, n as ca, r as la, s as ua, t as da, v as fa, w as pa, x as ma, y as ha } from "./talk.js";
+import { $t as e, A as t, An as n, At as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, Ft as g, G as _, Gt as v, H as y, Ht as b, I as x, In as S, It as C, Kt as w, L as T, Lt as E, M as D, Mn as O, Mt as ee, N as te, Nn as ne, Nt as k, O as re, On as ie, Pt as A, Qt as j, S as M, Sn as N, St as ae, T as oe, Tn as P, Tt as F, U as I, Vn as se, Vt as ce, X as le, Xt as ue, Yt as de, Z as fe, _t as pe, a as me, at as he, b as ge, bn as _e, bt as et, c as tt, cn as nt, d as rt, dn as it, dt as at, f as ot, fn as L, ft as st, g as ct, gn as lt, gt as ut, h as dt, hn as ft, it as pt, j as mt, jn as R, jt as z, k as B, kn as V, l as ht, ln as gt, lt as _t, mt as en, nn as tn, nt as nn, o as rn, on as an, ot as on, p as sn, pt as cn, qt as ln, s as un, sn as dn, un as H, v as fn, vt as pn, w as mn, wn as hn, wt as gn, x as _n, xn as er, xt as tr, y as nr, yn as rr, yt as ir, z as ar, zn as U } from "./shared.js";
+import { _ as or, a as sr, c as cr, d as lr, f as ur, g as dr, h as fr, l as pr, m as mr, n as hr, o as gr, p as _r, r as ei, s as ti, t as ni, u as ri, v as W, y as ii } from "./channels.js";
+import { a as ai, c as oi, i as si, n as ci, o as li, r as ui, s as di, t as fi } from "./contacts.js";
+import { A as pi, C as mi, D as hi, O as gi, S as _i, T as ea, _ as ta, a as na, c as ra, g as ia, i as aa, j as oa, k as sa, m as ca, n as la, r as ua, s as da, t as fa, v as pa, w as ma, x as ha, y as ga } from "./talk.js";
 // src/desk/i18n.ts
-var K = _e({
+var G = er({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -250,7 +250,7 @@ var K = _e({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => tr(() => import("./desk-de.js"), [], import.meta.url) }), q = (e) => e || K("customer.unknown"), J = {
+}, { de: () => _e(() => import("./desk-de.js"), [], import.meta.url) }), K = (e) => e || G("customer.unknown"), q = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -269,170 +269,170 @@ var K = _e({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, ga = [
+}, _a = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], _a = new x("localStorage", "holdfast.desk."), eo = t(_a.get("keys") ?? {}), Y = (e) => eo.value[e] ?? J[e];
-function to(e, t) {
-	let n = Object.keys(J);
-	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
-	let { [e]: r, ...i } = eo.value;
-	return eo.value = t && t !== J[e] ? {
+], eo = new de("localStorage", "holdfast.desk."), to = R(eo.get("keys") ?? {}), J = (e) => to.value[e] ?? q[e];
+function no(e, t) {
+	let n = Object.keys(q);
+	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
+	let { [e]: r, ...i } = to.value;
+	return to.value = t && t !== q[e] ? {
 		...i,
 		[e]: t
-	} : i, _a.set("keys", eo.value), !0;
+	} : i, eo.set("keys", to.value), !0;
 }
-var no = {
+var ro = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function ro({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function io({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = no[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ro[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function io(e) {
-	let t = ro(e);
+function ao(e) {
+	let t = io(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(J).find((e) => Y(e) === t);
+	let r = Object.keys(q).find((e) => J(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function ao({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return K("why.preferred");
-	let i = b(r);
+function oo({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return G("why.preferred");
+	let i = E(r);
 	return [
-		t > 1 ? K("why.first", {
+		t > 1 ? G("why.first", {
 			count: t,
-			idle: F(n)
-		}) : K("why.only"),
-		i && K("why.skills", { skills: i }),
-		e > 1 && K("why.expanded", { tier: e })
+			idle: L(n)
+		}) : G("why.only"),
+		i && G("why.skills", { skills: i }),
+		e > 1 && G("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function oo({ mode: e, from: t, nick: n }, r) {
-	return e ? K(`offer.${e}`, { name: t ? U(j(t)) : K("offer.colleague") }) : K(r, { name: r === "title.offer" ? q(n) : U(q(n)) });
+function Y({ mode: e, from: t, nick: n }, r) {
+	return e ? G(`offer.${e}`, { name: t ? N(p(t)) : G("offer.colleague") }) : G(r, { name: r === "title.offer" ? K(n) : N(K(n)) });
 }
 function so({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: s, afterwards: l, agents: d = [], deadline: f, heard: p, mode: m, reasons: g, channel: _ } = e, v = e.note || e.summary || e.first, y = Date.parse(f), b = Math.max(0, Math.ceil((y - u.value) / 1e3)), x = q(i), S = [a && h(a), E(o)].filter((e, t, n) => e && n.indexOf(e) === t), C = d.map(j).join(", "), w = H("span", {
+	let { nick: i, service: a, queue: o, since: l, afterwards: u, agents: f = [], deadline: m, heard: h, mode: g, reasons: _, channel: v } = e, y = e.note || e.summary || e.first, b = Date.parse(m), x = Math.max(0, Math.ceil((b - d.value) / 1e3)), S = K(i), w = [a && C(a), k(o)].filter((e, t, n) => e && n.indexOf(e) === t), T = f.map(p).join(", "), E = F("span", {
 		class: "left",
-		children: [b, H("span", {
+		children: [x, F("span", {
 			class: "unseen",
-			children: [" ", K("offer.left")]
+			children: [" ", G("offer.left")]
 		})]
-	}), T = H("div", {
+	}), D = F("div", {
 		class: "tide",
-		style: { "--t": (y - u.value) / Math.max(1, y - p) }
+		style: { "--t": (b - d.value) / Math.max(1, b - h) }
 	});
-	return t ? H("li", {
-		class: `offer rings ${m || g ? "explained" : ""}`,
+	return t ? F("li", {
+		class: `offer rings ${g || _ ? "explained" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			H("div", {
+			F("div", {
 				class: "row",
-				children: [H("div", {
+				children: [F("div", {
 					class: "grow",
-					children: [H("b", {
+					children: [F("b", {
 						dir: "auto",
-						children: x
-					}), H("p", {
+						children: S
+					}), F("p", {
 						class: "row small-text soft",
-						children: [_ ? H(G, { channel: _ }) : H(ae, { size: "small" }), H("span", {
+						children: [v ? F(W, { channel: v }) : F(s, { size: "small" }), F("span", {
 							class: "cut",
-							children: S.join(", ")
+							children: w.join(", ")
 						})]
 					})]
-				}), w]
+				}), E]
 			}),
-			m && H("b", { children: oo(e, "title.offer") }),
-			v && H("p", {
+			g && F("b", { children: Y(e, "title.offer") }),
+			y && F("p", {
 				class: "first",
 				dir: "auto",
-				title: v,
-				children: v
+				title: y,
+				children: y
 			}),
-			l && H("p", {
+			u && F("p", {
 				class: "small-text",
-				children: K("offer.afterwards")
+				children: G("offer.afterwards")
 			}),
-			!l && !m && (s || C) && H("p", {
+			!u && !g && (l || T) && F("p", {
 				class: "small-text soft",
 				children: [
-					s && K("offer.waits", { time: F(c(s)) }),
+					l && G("offer.waits", { time: L(c(l)) }),
 					" ",
-					C && K("offer.before", { names: U(C) })
+					T && G("offer.before", { names: N(T) })
 				]
 			}),
-			g && !m && H("p", {
+			_ && !g && F("p", {
 				class: "small-text soft why-me",
 				children: [
-					H("b", { children: K("why.title") }),
+					F("b", { children: G("why.title") }),
 					" ",
-					ao(g)
+					oo(_)
 				]
 			}),
-			H("div", {
+			F("div", {
 				class: "row",
-				children: [H(L, {
+				children: [F(B, {
 					primary: !0,
 					class: "grow",
 					onClick: n,
 					children: [
-						K("offer.accept"),
+						G("offer.accept"),
 						" ",
-						H("kbd", { children: Y("accept") })
+						F("kbd", { children: J("accept") })
 					]
-				}), H(L, {
+				}), F(B, {
 					onClick: r,
-					children: K("offer.decline")
+					children: G("offer.decline")
 				})]
 			}),
-			T
+			D
 		]
-	}) : H("li", {
+	}) : F("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			H("b", {
+			F("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [S.join(", "), v].filter(Boolean).join("\n"),
-				children: m ? `${K(`invite.${m}`)}: ${x}` : x
+				title: [w.join(", "), y].filter(Boolean).join("\n"),
+				children: g ? `${G(`invite.${g}`)}: ${S}` : S
 			}),
-			H(G, {
-				channel: _,
+			F(W, {
+				channel: v,
 				bare: !0
 			}),
-			w,
-			H(L, {
+			E,
+			F(B, {
 				small: !0,
-				"aria-label": K("offer.acceptWhom", { name: x }),
+				"aria-label": G("offer.acceptWhom", { name: S }),
 				onClick: n,
-				children: K("offer.accept")
+				children: G("offer.accept")
 			}),
-			H(L, {
+			F(B, {
 				bare: !0,
 				small: !0,
-				iconLabel: K("offer.declineWhom", { name: x }),
-				icon: M,
+				iconLabel: G("offer.declineWhom", { name: S }),
+				icon: I,
 				onClick: r
 			}),
-			T
+			D
 		]
 	});
 }
@@ -735,13 +735,13 @@ function as(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var os = t(document.hasFocus()), ss = () => {
+var os = R(document.hasFocus()), ss = () => {
 	os.value = document.hasFocus();
 };
 for (let e of ["focus", "blur"]) window.addEventListener(e, ss);
 document.addEventListener("visibilitychange", ss);
 // src/desk/alarm/bell.ts
-var cs = 3, ls = 120, us = [[659, 0], [880, .16]], ds = t(!1), Z = null;
+var cs = 3, ls = 120, us = [[659, 0], [880, .16]], ds = R(!1), Z = null;
 function fs() {
 	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
 	let { state: e } = Z;
@@ -766,7 +766,7 @@ function hs(e) {
 	fs(), ps(Z?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var gs = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${s}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, _s = {
+var gs = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${gn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, _s = {
 	calm: gs("#0b5f74", "#fff"),
 	unread: gs("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
 	rings: gs("#d23a2b", "#fff")
@@ -779,7 +779,7 @@ function ec(e, t) {
 // src/desk/alarm/tabs.ts
 var tc = class {
 	constructor(e) {
-		P(this, "isFirst", !navigator.locks), P(this, "id", cn()), P(this, "looked", new Set()), P(this, "channel", void 0), P(this, "ended", new AbortController());
+		j(this, "isFirst", !navigator.locks), j(this, "id", tn()), j(this, "looked", new Set()), j(this, "channel", void 0), j(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -801,52 +801,52 @@ var tc = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, nc = 1e4, rc = new x("localStorage", "holdfast.desk."), ic = {
+}, nc = 1e4, rc = new de("localStorage", "holdfast.desk."), Q = {
 	off: 0,
 	low: .06,
 	full: .25
-}, Q = t(rc.get("loudness") ?? "full");
-function ac() {
+}, $ = R(rc.get("loudness") ?? "full");
+function ic() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function oc(e) {
-	let t = new tc(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, fs, { signal: r.signal });
-	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ms(r, ic[Q.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? sc(n) : null;
+function ac(e) {
+	let t = new tc(e.agent), r = new Map(), i = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, fs, { signal: i.signal });
+	let a = (n) => {
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ms(r, Q[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? oc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = R(() => {
+	}, o = n(() => {
 		let t = e.offers.value;
-		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
-		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = O(() => [...e.conversations.value.values()].filter((t) => !os.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = R(() => {
-		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > nc && (c = Date.now(), hs(ic[Q.peek()])), s = n;
-	}), u = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), d = u.peek(), f = R(() => {
-		u.value > d && e.isSettled && t.isFirst && hs(ic[Q.peek()]), d = u.value;
-	}), p = R(() => {
+		for (let e of t) r.has(e.reservation) || r.set(e.reservation, a(e));
+		for (let [e, n] of r) t.some((t) => t.reservation === e) || (n(), r.delete(e));
+	}), s = V(() => [...e.conversations.value.values()].filter((t) => !os.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = n(() => {
+		let n = s.value;
+		n > c && e.isSettled && t.isFirst && Date.now() - l > nc && (l = Date.now(), hs(Q[$.peek()])), c = n;
+	}), d = V(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), f = d.peek(), p = n(() => {
+		d.value > f && e.isSettled && t.isFirst && hs(Q[$.peek()]), f = d.value;
+	}), m = n(() => {
 		let [t] = e.offers.value;
-		if (t) return ec("rings", oo(t, "title.offer"));
-		let n = o.value;
-		ec(n ? "unread" : "calm", n ? K("title.unread", { count: n }) : K("title.calm"));
+		if (t) return ec("rings", Y(t, "title.offer"));
+		let n = s.value;
+		ec(n ? "unread" : "calm", n ? G("title.unread", { count: n }) : G("title.calm"));
 	});
 	return () => {
 		for (let e of [
-			a,
-			l,
-			f,
+			o,
+			u,
 			p,
-			...n.values()
+			m,
+			...r.values()
 		]) e();
-		r.abort(), t.stop();
+		i.abort(), t.stop();
 	};
 }
-function sc(e) {
+function oc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = oo(e, "notify.offer");
+	let i = Y(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -858,13 +858,13 @@ function sc(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var cc = [
+var sc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function lc(e) {
+function cc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -872,240 +872,240 @@ function lc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? K(t[e]) : e;
+	return Object.hasOwn(t, e) ? G(t[e]) : e;
 }
-var uc = () => z.value?.reasons.length ? z.value.reasons : cc;
-function dc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? K("own.ready") : K("own.notReady")}${!i && n?.reason && !r ? `: ${lc(n.reason)}` : ""}`;
-	return H("header", { children: [
-		H("span", {
+var lc = () => r.value?.reasons.length ? r.value.reasons : sc;
+function uc({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? G("own.ready") : G("own.notReady")}${!i && n?.reason && !r ? `: ${cc(n.reason)}` : ""}`;
+	return F("header", { children: [
+		F("span", {
 			class: "own",
-			children: [H(L, {
+			children: [F(B, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": i,
-				title: K(i ? "own.rest" : "own.go"),
+				title: G(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					ac(), e.go(i ? "not_ready" : "ready");
+					ic(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [H("span", { class: `dot ${i && a ? "on" : ""}` }), H("span", {
+				children: [F("span", { class: `dot ${i && a ? "on" : ""}` }), F("span", {
 					class: "cut",
-					children: a || !n ? H("b", { children: o }) : K("own.unsure", { state: o })
+					children: a || !n ? F("b", { children: o }) : G("own.unsure", { state: o })
 				})]
-			}), H(ot, {
-				label: K("own.menu"),
-				icon: g,
-				children: [H(L, {
+			}), F(ot, {
+				label: G("own.menu"),
+				icon: _,
+				children: [F(B, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: K("own.ready")
-				}), uc().map((t) => H(L, {
+					children: G("own.ready")
+				}), lc().map((t) => F(B, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						K("own.notReady"),
+						G("own.notReady"),
 						": ",
-						lc(t)
+						cc(t)
 					]
 				}, t))]
 			})]
 		}),
-		H("span", { class: "grow" }),
-		H(L, {
+		F("span", { class: "grow" }),
+		F(B, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: at,
+			icon: st,
 			onClick: t,
-			children: [H("span", {
+			children: [F("span", {
 				class: "unseen",
-				children: K("commands.title")
-			}), H("kbd", { children: Y("commands") })]
+				children: G("commands.title")
+			}), F("kbd", { children: J("commands") })]
 		})
 	] });
 }
-function fc({ desk: e }) {
+function dc({ desk: e }) {
 	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : H("div", {
+	return t !== "not_ready" || n !== "no_answer" ? null : F("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [H("p", { children: K("own.noAnswer") }), H(L, {
+		children: [F("p", { children: G("own.noAnswer") }), F(B, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: K("own.go")
+			children: G("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var pc = "agent ", mc = "queue ", hc = "step ";
-function gc(e) {
-	let { value: t } = z;
+var fc = "agent ", pc = "queue ", mc = "step ";
+function hc(e) {
+	let { value: t } = r;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: mc + e,
-		label: E(e),
-		group: K("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== N.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
 		value: pc + e,
+		label: k(e),
+		group: G("transfer.queue")
+	})), i = t.agents.filter(({ agent: e }) => e !== v.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: fc + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(E).join(", ")].filter(Boolean).join(" · "),
-		group: K("transfer.colleague")
-	})), i = (ne(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: hc + e,
+		hint: [t && t !== e && e, n.map(k).join(", ")].filter(Boolean).join(" · "),
+		group: G("transfer.colleague")
+	})), a = (g(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: mc + e,
 		label: t,
-		group: K("transfer.step")
+		group: G("transfer.step")
 	}));
 	return [
 		...n,
-		...i,
-		...r
+		...a,
+		...i
 	];
 }
-var _c = "transfer";
-function el({ one: t }) {
-	let n = V(""), r = V(""), i = t.draft("transfer"), a = V(!0), o = gc(t.facts.value.service), s = o.some(({ value: e }) => e.startsWith(hc)), c = (e) => {
-		let s = new FormData(e), c = String(s.get("target") ?? "").trim(), l = ta(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (o.length && !l) {
-			let e = o.map(({ label: e }) => U(e)).slice(0, 8);
-			r.value = K("transfer.unknown", {
-				name: U(c),
+var gc = "transfer";
+function _c({ one: e }) {
+	let n = P(""), i = P(""), a = e.draft("transfer"), o = P(!0), s = hc(e.facts.value.service), c = s.some(({ value: e }) => e.startsWith(mc)), l = (t) => {
+		let r = new FormData(t), c = String(r.get("target") ?? "").trim(), l = na(s, c) ?? s.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (s.length && !l) {
+			let e = s.map(({ label: e }) => N(e)).slice(0, 8);
+			i.value = G("transfer.unknown", {
+				name: N(c),
 				names: e.join(", ")
 			});
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(hc) ? {
+			return e.startsWith(mc) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(pc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(l?.value ?? `${s.get("kind")} ${c}`, a.value);
-		t.forget("transfer"), i.value.trim() && t.model.thread.post({
+			} : e.startsWith(fc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(l?.value ?? `${r.get("kind")} ${c}`, o.value);
+		e.forget("transfer"), a.value.trim() && e.model.thread.post({
 			op: "note",
-			text: i.value.trim()
-		}), t.model.thread.post({
+			text: a.value.trim()
+		}), e.model.thread.post({
 			op: "transfer",
 			...u
-		}), i.value = "", n.value = "", r.value = "", e.closest("[popover]")?.hidePopover();
+		}), a.value = "", n.value = "", i.value = "", t.closest("[popover]")?.hidePopover();
 	};
-	return H(ot, {
-		id: _c,
-		label: K("transfer.go"),
-		icon: lt,
+	return F(ot, {
+		id: gc,
+		label: G("transfer.go"),
+		icon: pe,
 		worded: !0,
 		form: !0,
-		children: H("form", {
+		children: F("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), c(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				!z.value && H(e, {
-					label: K("transfer.kind"),
+				!r.value && F(t, {
+					label: G("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: K("transfer.queue")
+						label: G("transfer.queue")
 					}, {
 						value: "agent",
-						label: K("transfer.colleague")
+						label: G("transfer.colleague")
 					}]
 				}),
-				H(la, {
+				F(ua, {
 					name: "target",
-					label: K(s ? "transfer.toOrStep" : z.value ? "transfer.to" : "transfer.name"),
-					choices: o,
+					label: G(c ? "transfer.toOrStep" : r.value ? "transfer.to" : "transfer.name"),
+					choices: s,
 					text: n.value,
 					onText: (e) => {
-						n.value = e, r.value = "";
+						n.value = e, i.value = "";
 					},
-					trouble: r.value
+					trouble: i.value
 				}),
-				ta(o, n.value)?.value.startsWith(hc) && H("label", {
+				na(s, n.value)?.value.startsWith(mc) && F("label", {
 					class: "row",
-					children: [H("input", {
+					children: [F("input", {
 						type: "checkbox",
-						checked: a.value,
-						onChange: ({ currentTarget: e }) => a.value = e.checked
-					}), K("transfer.return")]
+						checked: o.value,
+						onChange: ({ currentTarget: e }) => o.value = e.checked
+					}), G("transfer.return")]
 				}),
-				H(e, {
-					label: K("transfer.note"),
+				F(t, {
+					label: G("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: i.value,
-					onInput: ({ currentTarget: e }) => i.value = e.value
+					value: a.value,
+					onInput: ({ currentTarget: e }) => a.value = e.value
 				}),
-				H(L, {
+				F(B, {
 					type: "submit",
 					primary: !0,
-					children: K("transfer.go")
+					children: G("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var tl = "finish";
-function nl({ one: t, hidden: n }) {
-	let { service: r, disposition: i } = t.facts.value, a = V(""), o = function(e) {
-		return (z.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var el = "finish";
+function tl({ one: e, hidden: n }) {
+	let { service: i, disposition: a } = e.facts.value, o = P(""), s = function(e) {
+		return (r.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: D(e)
+			label: A(e)
 		}));
-	}(r), s = t.draft("result"), c = t.draft("finish"), l = t.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (e) => {
-		let n = String(new FormData(e).get("disposition") ?? "").trim(), r = ta(o, n);
-		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => U(e)).slice(0, 8);
-			a.value = K("finish.unknown", {
-				name: U(n),
+	}(i), c = e.draft("result"), l = e.draft("finish"), u = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), d = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = na(s, n);
+		if (n && s.length && !r) {
+			let e = s.map(({ label: e }) => N(e)).slice(0, 8);
+			o.value = G("finish.unknown", {
+				name: N(n),
 				names: e.join(", ")
 			});
 			return;
 		}
-		t.forget("conclude");
-		let i = r?.value ?? n, s = String(new FormData(e).get("note") ?? "").trim();
-		t.model.thread.post({
+		e.forget("conclude");
+		let i = r?.value ?? n, a = String(new FormData(t).get("note") ?? "").trim();
+		e.model.thread.post({
 			op: "conclude",
 			...i ? { disposition: i } : {},
-			...s ? { note: s } : {}
+			...a ? { note: a } : {}
 		});
 	};
-	return H("section", {
+	return F("section", {
 		hidden: n,
-		children: [H("h2", { children: K("finish.title") }), H("form", {
-			id: tl,
+		children: [F("h2", { children: G("finish.title") }), F("form", {
+			id: el,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
+				e.preventDefault(), d(e.currentTarget);
 			},
 			children: [
-				H(la, {
+				F(ua, {
 					name: "disposition",
-					label: K("finish.result"),
-					choices: o,
-					text: s.value,
-					hint: i && D(i),
+					label: G("finish.result"),
+					choices: s,
+					text: c.value,
+					hint: a && A(a),
 					onText: (e) => {
-						s.value = e, a.value = "";
+						c.value = e, o.value = "";
 					},
-					trouble: a.value
+					trouble: o.value
 				}),
-				H(e, {
-					label: K("finish.note"),
+				F(t, {
+					label: G("finish.note"),
 					name: "note",
 					lines: 2,
-					value: c.value,
-					onInput: ({ currentTarget: e }) => c.value = e.value
+					value: l.value,
+					onInput: ({ currentTarget: e }) => l.value = e.value
 				}),
-				H(L, {
+				F(B, {
 					type: "submit",
-					icon: rr,
-					disabled: l,
+					icon: ar,
+					disabled: u,
 					children: [
-						l ? pn("talk.sending") : K("finish.go"),
+						u ? rr("talk.sending") : G("finish.go"),
 						" ",
-						H("kbd", { children: Y("finish") })
+						F("kbd", { children: J("finish") })
 					]
 				})
 			]
@@ -1113,10 +1113,10 @@ function nl({ one: t, hidden: n }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function rl(e, { consult: t, mode: n, agent: r }) {
+function nl(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: K(`colleague.${e}Whom`, { name: j(r) }),
+		label: G(`colleague.${e}Whom`, { name: p(r) }),
 		run: t
 	});
 	return [
@@ -1135,326 +1135,224 @@ function rl(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function il({ one: e, consult: t }) {
+function rl({ one: e, consult: t }) {
 	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return H("div", {
+	return F("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": j(t.agent),
-		children: rl(e, t).map(({ name: e, label: t, run: r }) => H(L, {
+		"aria-label": p(t.agent),
+		children: nl(e, t).map(({ name: e, label: t, run: r }) => F(B, {
 			small: !0,
 			title: t,
 			disabled: n,
 			onClick: r,
-			children: K(`colleague.${e}`)
+			children: G(`colleague.${e}`)
 		}, e))
 	});
 }
-function al({ one: e, consult: { consult: t, mode: n, target: r } }) {
-	let i = na(r);
-	return H("li", { children: [
-		H(te, { icon: v }),
-		H("span", {
+function il({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = ra(r);
+	return F("li", { children: [
+		F(re, { icon: y }),
+		F("span", {
 			class: "grow cut",
 			children: i
 		}),
-		H("span", {
+		F("span", {
 			class: "small-text soft",
-			children: K(`people.invited.${n}`)
+			children: G(`people.invited.${n}`)
 		}),
-		X(e.facts.value) && H(L, {
+		X(e.facts.value) && F(B, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("colleague.cancelWhom", { name: i }),
+			"aria-label": G("colleague.cancelWhom", { name: i }),
 			onClick: () => e.request({
 				op: "end_consult",
 				consult: t
 			}),
-			children: K("notes.later")
+			children: G("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var ol = 10;
-function sl(e) {
-	let t = z.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var al = 10;
+function ol(e) {
+	let t = r.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function cl({ desk: e }) {
-	let t = sl(e);
-	return H(W, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = K("pull.title", { queue: E(n) });
-		return H("section", {
+function sl({ desk: e }) {
+	let t = ol(e);
+	return F(i, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = G("pull.title", { queue: k(n) });
+		return F("section", {
 			"aria-label": i,
-			children: [H("h2", { children: [
-				H("b", { children: i }),
+			children: [F("h2", { children: [
+				F("b", { children: i }),
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && H("span", { children: K("list.longest") })
-			] }), H("ul", { children: r.slice(0, ol).map((t) => H(ll, {
+				r.length > 1 && F("span", { children: G("list.longest") })
+			] }), F("ul", { children: r.slice(0, al).map((t) => F(cl, {
 				desk: e,
 				row: t
 			}, t.session)) })]
 		}, n);
 	}) });
 }
-function ll({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
-	let o = q(n);
-	return H("li", {
+function cl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+	let o = K(n);
+	return F("li", {
 		class: "takeable",
-		children: [H("div", {
+		children: [F("div", {
 			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				H(v, {}),
-				H("span", {
+				F(y, {}),
+				F("span", {
 					class: "name",
 					children: [
-						H("b", {
+						F("b", {
 							class: "cut",
 							dir: "auto",
 							children: o
 						}),
-						H(G, {
+						F(W, {
 							channel: a,
 							bare: !0
 						}),
-						i && H("span", {
+						i && F("span", {
 							class: "overdue",
-							children: K("line.overdue")
+							children: G("line.overdue")
 						})
 					]
 				}),
-				H("span", {
+				F("span", {
 					class: "time",
-					children: F(c(r))
+					children: L(c(r))
 				})
 			]
-		}), H(L, {
+		}), F(B, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("pull.takeWhom", { name: o }),
+			"aria-label": G("pull.takeWhom", { name: o }),
 			disabled: e.pulling.value.has(t),
 			onClick: () => void e.pull(t),
-			children: K("pull.take")
+			children: G("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var ul = ({ state: e }) => e === "signed_out";
-function dl(e, { unit: t, here: n }, r) {
+var ll = ({ state: e }) => e === "signed_out";
+function ul(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !ul(e)).map(fl),
+		...a.filter((e) => !ll(e)).map(dl),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: E(e),
-				hint: K("transfer.queue"),
+				label: k(e),
+				hint: G("transfer.queue"),
 				target: { queue: e },
-				status: K("invite.available", { count: n }),
+				status: G("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(ul).map(fl)
+		...a.filter(ll).map(dl)
 	];
 }
-function fl(e) {
+function dl(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [b(r), i.map(E).join(", ")].filter(Boolean).join(" · "),
+		hint: [E(r), i.map(k).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: pl(e),
-		disabled: ul(e)
+		status: fl(e),
+		disabled: ll(e)
 	};
 }
-function pl({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? K("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${K(e === "ready" ? "own.ready" : "own.notReady")} · ${K("invite.load", {
+function fl({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? G("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${G(e === "ready" ? "own.ready" : "own.notReady")} · ${G("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function ml(e) {
-	return e.code === "not_signed_in" ? K("invite.notSignedIn") : e.code === "at_capacity" ? K("invite.atCapacity") : ie(e);
+function pl(e) {
+	return e.code === "not_signed_in" ? G("invite.notSignedIn") : e.code === "at_capacity" ? G("invite.atCapacity") : M(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var hl = ["consult", "conference"], gl = 50, _l = 3e3;
-function eu({ one: t, onClose: n }) {
-	let r = V(""), i = V(""), a = V("consult"), o = t.draft("invite"), { busy: s, error: c, run: l } = ge(ml);
-	A(() => {
-		ht();
-		let e = setInterval(ht, _l);
+var ml = ["consult", "conference"], hl = 50, gl = 3e3;
+function _l({ one: e, onClose: n }) {
+	let i = P(""), a = P(""), o = P("consult"), s = e.draft("invite"), { busy: c, error: l, run: u } = ge(pl);
+	U(() => {
+		ee();
+		let e = setInterval(ee, gl);
 		return () => clearInterval(e);
 	}, []);
-	let u = t.facts.value, d = ia(dl(z.value, u, N.value?.agent ?? ""), r.value).slice(0, gl), f = d.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? f[0] : void 0), m = async ({ target: e }) => {
+	let d = e.facts.value, f = aa(ul(r.value, d, v.value?.agent ?? ""), i.value).slice(0, hl), p = f.filter(({ disabled: e }) => !e), m = p.find(({ value: e }) => e === a.value) ?? (i.value.trim() ? p[0] : void 0), h = async ({ target: t }) => {
 		let r = {
-			id: cn(),
-			...e,
-			mode: a.value,
-			...o.value.trim() ? { note: o.value.trim() } : {}
+			id: tn(),
+			...t,
+			mode: o.value,
+			...s.value.trim() ? { note: s.value.trim() } : {}
 		};
-		await l(() => _("POST /v1/sessions/{session}/consults", {
-			path: { session: t.session },
+		await u(() => w("POST /v1/sessions/{session}/consults", {
+			path: { session: e.session },
 			body: r
-		})) && (o.value = "", n());
+		})) && (s.value = "", n());
 	};
-	return H(mi, {
-		title: K("invite.long"),
-		action: K("invite.go"),
-		disabled: !p || s.value,
-		error: c.value,
-		onSubmit: () => p && void m(p),
+	return F(hi, {
+		title: G("invite.long"),
+		action: G("invite.go"),
+		disabled: !m || c.value,
+		error: l.value,
+		onSubmit: () => m && void h(m),
 		onClose: n,
 		children: [
-			H(e, {
-				label: K("invite.find"),
+			F(t, {
+				label: G("invite.find"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => r.value = e.value
+				onInput: ({ currentTarget: e }) => i.value = e.value
 			}),
-			H("fieldset", {
+			F("fieldset", {
 				class: "options",
-				children: [H("legend", {
+				children: [F("legend", {
 					class: "unseen",
-					children: K("invite.whom")
-				}), H("div", {
+					children: G("invite.whom")
+				}), F("div", {
 					class: "scrolls",
-					children: [d.map((e) => H(hi, {
+					children: [f.map((e) => F(gi, {
 						name: "invitee",
 						value: e.value,
-						checked: e === p,
+						checked: e === m,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
-						onSelect: () => i.value = e.value,
+						onSelect: () => a.value = e.value,
 						children: e.label
-					}, e.value)), d.length === 0 && H("p", {
+					}, e.value)), f.length === 0 && F("p", {
 						class: "soft",
-						children: tn("choose.none")
+						children: dn("choose.none")
 					})]
 				})]
 			}),
-			H("fieldset", {
+			F("fieldset", {
 				class: "options",
-				children: [H("legend", { children: K("invite.mode") }), hl.map((e) => H(hi, {
+				children: [F("legend", { children: G("invite.mode") }), ml.map((e) => F(gi, {
 					name: "mode",
 					value: e,
-					checked: a.value === e,
-					detail: K(`invite.${e}Hint`, { name: U(q(u.nick)) }),
-					onSelect: () => a.value = e,
-					children: K(`invite.${e}`)
+					checked: o.value === e,
+					detail: G(`invite.${e}Hint`, { name: N(K(d.nick)) }),
+					onSelect: () => o.value = e,
+					children: G(`invite.${e}`)
 				}, e))]
 			}),
-			H(e, {
-				label: K("invite.note"),
-				lines: 2,
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
-			})
-		]
-	});
-}
-// src/desk/parking/presets.ts
-var tu = 36e5, nu = 8, ru = 720 * tu;
-function iu(e) {
-	let t = new Date(e + 2 * tu - 1).setMinutes(0, 0, 0), n = (t) => {
-		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(nu, 0, 0, 0);
-	}, r = (8 - new Date(e).getDay()) % 7;
-	return [
-		t,
-		n(1),
-		n(r > 1 ? r : r + 7)
-	];
-}
-var au = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
-// src/desk/parking/Park.tsx
-function ou({ one: e }) {
-	let t = e.isPending("park");
-	return H("section", {
-		class: "park",
-		"aria-label": K("park.go"),
-		children: [H("p", {
-			class: "small-text soft",
-			children: K("park.hint")
-		}), H("div", {
-			class: "row",
-			children: [iu(u.value).slice(0, 2).map((n, r) => H(L, {
-				small: !0,
-				class: "grow",
-				disabled: t,
-				"aria-label": K("park.until", { due: B(n, u.value) }),
-				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: B(n, u.value)
-			}, r)), H(L, {
-				small: !0,
-				icon: C,
-				iconLabel: K("park.options"),
-				onClick: () => e.dialog.value = "park"
-			})]
-		})]
-	});
-}
-function su({ one: t, onClose: n }) {
-	let r = I(() => re.now(), []), a = (ne(t.facts.peek().service)?.park_for_s ?? 0) * 1e3, o = V(au(r + a)), s = t.draft("park"), c = i.value.map(({ workbin: e }) => ({
-		value: e,
-		label: ir(e)
-	}));
-	return H(mi, {
-		title: K("park.long"),
-		action: K("park.go"),
-		onSubmit: (e) => {
-			let [r, i] = [String(e.get("workbin") ?? ""), s.value.trim()];
-			t.park({
-				due: new Date(o.value).toISOString(),
-				on_due: e.get("on_due"),
-				...r ? { workbin: r } : {},
-				...i ? { note: i } : {}
-			}), n();
-		},
-		onClose: n,
-		children: [
-			H(e, {
-				label: K("park.due"),
-				type: "datetime-local",
-				required: !0,
-				min: au(r + 6e4),
-				max: au(r + ru),
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
-			}),
-			H("div", {
-				class: "row presets",
-				children: iu(r).map((e, t) => H(L, {
-					small: !0,
-					onClick: () => o.value = au(e),
-					children: B(e, r)
-				}, t))
-			}),
-			c.length > 0 && H(e, {
-				label: K("park.workbin"),
-				name: "workbin",
-				choices: c
-			}),
-			H(e, {
-				label: K("park.onDue"),
-				name: "on_due",
-				choices: [{
-					value: "route",
-					label: K("park.route")
-				}, {
-					value: "close",
-					label: K("park.close")
-				}]
-			}),
-			H(e, {
-				label: K("park.note"),
+			F(t, {
+				label: G("invite.note"),
 				lines: 2,
 				value: s.value,
 				onInput: ({ currentTarget: e }) => s.value = e.value
@@ -1462,12 +1360,114 @@ function su({ one: t, onClose: n }) {
 		]
 	});
 }
+// src/desk/parking/presets.ts
+var eu = 36e5, tu = 8, nu = 720 * eu;
+function ru(e) {
+	let t = new Date(e + 2 * eu - 1).setMinutes(0, 0, 0), n = (t) => {
+		let n = new Date(e);
+		return n.setDate(n.getDate() + t), n.setHours(tu, 0, 0, 0);
+	}, r = (8 - new Date(e).getDay()) % 7;
+	return [
+		t,
+		n(1),
+		n(r > 1 ? r : r + 7)
+	];
+}
+var iu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+// src/desk/parking/Park.tsx
+function au({ one: e }) {
+	let t = e.isPending("park");
+	return F("section", {
+		class: "park",
+		"aria-label": G("park.go"),
+		children: [F("p", {
+			class: "small-text soft",
+			children: G("park.hint")
+		}), F("div", {
+			class: "row",
+			children: [ru(d.value).slice(0, 2).map((n, r) => F(B, {
+				small: !0,
+				class: "grow",
+				disabled: t,
+				"aria-label": G("park.until", { due: H(n, d.value) }),
+				onClick: () => e.park({ due: new Date(n).toISOString() }),
+				children: H(n, d.value)
+			}, r)), F(B, {
+				small: !0,
+				icon: T,
+				iconLabel: G("park.options"),
+				onClick: () => e.dialog.value = "park"
+			})]
+		})]
+	});
+}
+function ou({ one: n, onClose: r }) {
+	let i = O(() => e.now(), []), o = (g(n.facts.peek().service)?.park_for_s ?? 0) * 1e3, s = P(iu(i + o)), c = n.draft("park"), l = ce.value.map(({ workbin: e }) => ({
+		value: e,
+		label: a(e)
+	}));
+	return F(hi, {
+		title: G("park.long"),
+		action: G("park.go"),
+		onSubmit: (e) => {
+			let [t, i] = [String(e.get("workbin") ?? ""), c.value.trim()];
+			n.park({
+				due: new Date(s.value).toISOString(),
+				on_due: e.get("on_due"),
+				...t ? { workbin: t } : {},
+				...i ? { note: i } : {}
+			}), r();
+		},
+		onClose: r,
+		children: [
+			F(t, {
+				label: G("park.due"),
+				type: "datetime-local",
+				required: !0,
+				min: iu(i + 6e4),
+				max: iu(i + nu),
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
+			}),
+			F("div", {
+				class: "row presets",
+				children: ru(i).map((e, t) => F(B, {
+					small: !0,
+					onClick: () => s.value = iu(e),
+					children: H(e, i)
+				}, t))
+			}),
+			l.length > 0 && F(t, {
+				label: G("park.workbin"),
+				name: "workbin",
+				choices: l
+			}),
+			F(t, {
+				label: G("park.onDue"),
+				name: "on_due",
+				choices: [{
+					value: "route",
+					label: G("park.route")
+				}, {
+					value: "close",
+					label: G("park.close")
+				}]
+			}),
+			F(t, {
+				label: G("park.note"),
+				lines: 2,
+				value: c.value,
+				onInput: ({ currentTarget: e }) => c.value = e.value
+			})
+		]
+	});
+}
 // src/desk/parking/Thread.tsx
-var cu = 5;
-async function lu(e, t) {
+var su = 5;
+async function cu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < cu && (i === 0 || r); i += 1) {
-		let i = await ce("GET /v1/threads/{thread}", {
+	for (let i = 0; i < su && (i === 0 || r); i += 1) {
+		let i = await b("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1479,178 +1479,178 @@ async function lu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function uu({ one: e, thread: t }) {
-	let { data: n } = gn(() => lu(t, e.session), e.session);
-	return n.value?.length ? H("nav", {
+function lu({ one: e, thread: t }) {
+	let { data: n } = _n(() => cu(t, e.session), e.session);
+	return n.value?.length ? F("nav", {
 		class: "thread row",
-		"aria-label": K("thread.title"),
-		children: [H("span", {
+		"aria-label": G("thread.title"),
+		children: [F("span", {
 			class: "small-text soft",
-			children: K("thread.title")
-		}), n.value.map((t) => H(L, {
+			children: G("thread.title")
+		}), n.value.map((t) => F(B, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 			onClick: () => e.past.value = t,
 			children: [
-				_t(t.started),
+				ft(t.started),
 				" ",
-				dt(t.started)
+				lt(t.started)
 			]
 		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function du({ desk: e, one: t, name: n, onFinish: r }) {
+function uu({ desk: e, one: t, name: n, onFinish: r }) {
 	let { phase: i } = t.facts.value;
-	return i === "taking" ? H("p", {
+	return i === "taking" ? F("p", {
 		class: "done",
-		children: K("done.taking", { name: U(n) })
-	}) : i === "wrap-up" ? H("div", {
+		children: G("done.taking", { name: N(n) })
+	}) : i === "wrap-up" ? F("div", {
 		class: "done row",
-		children: [H("span", {
+		children: [F("span", {
 			class: "grow",
-			children: K("done.file")
-		}), H(L, {
+			children: G("done.file")
+		}), F(B, {
 			primary: !0,
 			class: "fold",
 			onClick: r,
-			children: K("finish.go")
+			children: G("finish.go")
 		})]
-	}) : H(fu, {
+	}) : F(du, {
 		desk: e,
 		one: t
 	});
 }
-function fu({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? K("done.as", { result: U(D(r)) }) : K("done.done"), c = k(null);
-	A(() => {
+function du({ desk: e, one: { session: t, facts: n } }) {
+	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? G("done.as", { result: N(A(r)) }) : G("done.done"), c = h(null);
+	U(() => {
 		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
 	}, []);
 	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return H("div", {
+	return F("div", {
 		ref: c,
 		class: "done row",
 		children: [
-			H("span", {
+			F("span", {
 				class: "grow",
-				children: i ? K("done.parked", { due: B(i.due) }) : o ? K("workbin.wrote", { name: U(q(a)) }) : s
+				children: i ? G("done.parked", { due: H(i.due) }) : o ? G("workbin.wrote", { name: N(K(a)) }) : s
 			}),
-			l && H(L, {
+			l && F(B, {
 				primary: !0,
 				onClick: () => e.choose(l.session),
-				children: K("done.next", { name: U(q(l.facts.value.nick)) })
+				children: G("done.next", { name: N(K(l.facts.value.nick)) })
 			}),
-			H(L, {
+			F(B, {
 				onClick: () => e.close(t),
-				children: K("done.close")
+				children: G("done.close")
 			}),
-			(i || o) && H(L, {
+			(i || o) && F(B, {
 				disabled: e.pulling.value.has(t),
 				onClick: () => void e.pull(t),
-				children: K("workbin.resume")
+				children: G("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var pu = (e, t) => {
+var fu = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : ua(e, t);
-		case "concluded": return e.agent === N.value?.agent ? null : ua(e, t);
-		case "disposition": return ua({
+		case "joined": return e.party.role === "customer" ? null : da(e, t);
+		case "concluded": return e.agent === v.value?.agent ? null : da(e, t);
+		case "disposition": return da({
 			...e,
-			code: D(e.code)
+			code: A(e.code)
 		}, t);
-		default: return ua(e, t);
+		default: return da(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function mu({ one: e, isServing: t }) {
-	return H(ot, {
-		label: K("more.title"),
-		icon: an,
-		children: [t && H(L, {
+function pu({ one: e, isServing: t }) {
+	return F(ot, {
+		label: G("more.title"),
+		icon: pt,
+		children: [t && F(B, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: K("more.close")
-		}), H(L, {
+			children: G("more.close")
+		}), F(B, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: K(t ? "more.leave" : "more.leaveCoaching")
+			children: G(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function hu({ one: e, past: t }) {
-	return H(W, { children: [H("p", {
+function mu({ one: e, past: t }) {
+	return F(i, { children: [F("p", {
 		class: "notice quiet",
-		children: [H("span", {
+		children: [F("span", {
 			class: "grow",
-			children: K("past.title", {
-				service: h(t.service),
-				day: nt(t.started)
+			children: G("past.title", {
+				service: C(t.service),
+				day: gt(t.started)
 			})
-		}), H(L, {
+		}), F(B, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: K("past.back")
+			children: G("past.back")
 		})]
-	}), H(gu, {
+	}), F(hu, {
 		session: t.session,
 		through: e.session
 	}, t.session)] });
 }
-function gu({ session: e, through: t }) {
-	let n = V(null), r = V("");
-	return A(() => (da(e, t).then((e) => n.value = e, (e) => r.value = e instanceof ue ? ie(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? H(ti, {
+function hu({ session: e, through: t }) {
+	let n = P(null), r = P("");
+	return U(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof ue ? M(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? F(ni, {
 		model: n.value,
-		describe: pu
-	}) : H("p", {
+		describe: fu
+	}) : F("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || K("past.loads")
+		children: r.value || G("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var _u = (e) => JSON.parse(e);
-function ed({ name: e }) {
-	return H("p", {
+var gu = (e) => JSON.parse(e);
+function _u({ name: e }) {
+	return F("p", {
 		class: "row grow",
-		children: [H(de, {}), H("span", {
+		children: [F(fe, {}), F("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function td({ file: e }) {
-	return e.value ? H("div", {
+function ed({ file: e }) {
+	return e.value ? F("div", {
 		class: "row attached",
-		children: [H(ed, { name: _u(e.value)[1] }), H(L, {
+		children: [F(_u, { name: gu(e.value)[1] }), F(B, {
 			bare: !0,
 			small: !0,
-			iconLabel: K("responses.noFile"),
-			icon: M,
+			iconLabel: G("responses.noFile"),
+			icon: I,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var nd = {
+var td = {
 	choices: 5,
 	letters: 24
 };
-function rd(e, t) {
+function nd(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= nd.choices && n.every((e) => e.length <= nd.letters) ? "quick_replies" : "list",
+		type: n.length <= td.choices && n.every((e) => e.length <= td.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1658,17 +1658,17 @@ function rd(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function id({ shown: e, lines: t, isOpen: n }) {
-	let r = rd(e.value, t.value);
-	return !r && !n.value ? null : H("div", {
+function rd({ shown: e, lines: t, isOpen: n }) {
+	let r = nd(e.value, t.value);
+	return !r && !n.value ? null : F("div", {
 		class: "beside",
-		children: [e.value && r ? H(ha, { content: r }) : H("textarea", {
+		children: [e.value && r ? F(ga, { content: r }) : F("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": K("choices.lines"),
-			placeholder: K("choices.lines"),
+			"aria-label": G("choices.lines"),
+			placeholder: G("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1676,11 +1676,11 @@ function id({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), H(L, {
+		}), F(B, {
 			bare: !0,
 			small: !0,
-			iconLabel: K("choices.drop"),
-			icon: M,
+			iconLabel: G("choices.drop"),
+			icon: I,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1688,21 +1688,21 @@ function id({ shown: e, lines: t, isOpen: n }) {
 	});
 }
 // src/desk/responses/Responses.tsx
-var ad = "responses";
-function od({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = k(null), a = e.found.value, o = e.at.value;
-	if (A(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+var id = "responses";
+function ad({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = h(null), a = e.found.value, o = e.at.value;
+	if (U(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
 	let s = a[o];
-	return H("div", {
+	return F("div", {
 		class: "responses",
-		children: [H("div", {
-			id: ad,
+		children: [F("div", {
+			id,
 			ref: i,
 			role: "listbox",
-			"aria-label": K("responses.title"),
+			"aria-label": G("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => H("div", {
-				id: `${ad}-${n}`,
+			children: [a.map((t, n) => F("div", {
+				id: `${id}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
@@ -1710,76 +1710,76 @@ function od({ finder: e, customer: t, channel: n, onTake: r }) {
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: r,
-				children: [H("b", {
+				children: [F("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), H("span", {
+				}), F("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && H("p", {
+			}, t.name)), !a.length && F("p", {
 				class: "soft",
-				children: K("responses.none")
+				children: G("responses.none")
 			})]
-		}), s && H(sd, {
+		}), s && F(od, {
 			one: s,
 			customer: t,
 			channel: n
 		})]
 	});
 }
-function sd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
-	let a = i?.capabilities && ar(e, t, i.capabilities);
-	return H("div", {
+function od({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && or(e, t, i.capabilities);
+	return F("div", {
 		class: "preview",
 		children: [
-			H("p", {
+			F("p", {
 				class: "small-text soft",
-				children: K("responses.seen", { name: r })
+				children: G("responses.seen", { name: r })
 			}),
-			!a && H("div", {
+			!a && F("div", {
 				class: "message mine last",
-				children: H("div", {
+				children: F("div", {
 					class: "what",
 					children: [
-						H(ma, {
-							text: t ? fi(e, t) : e,
+						F(ha, {
+							text: t ? pi(e, t) : e,
 							markdown: !i
 						}),
-						t && H(ha, { content: t }),
-						n && H(ed, { name: n })
+						t && F(ga, { content: t }),
+						n && F(_u, { name: n })
 					]
 				})
 			}),
-			i && H(dr, {
+			i && F(fr, {
 				channel: i,
 				text: e,
 				content: t,
 				hasFile: !!n
 			}),
-			H("p", {
+			F("p", {
 				class: "small-text soft how",
 				children: [
-					H("kbd", { children: "↑" }),
+					F("kbd", { children: "↑" }),
 					" ",
-					H("kbd", { children: "↓" }),
+					F("kbd", { children: "↓" }),
 					" ",
-					K("commands.choose"),
+					G("commands.choose"),
 					" ",
-					H("kbd", { children: "Enter" }),
+					F("kbd", { children: "Enter" }),
 					" ",
-					K("responses.take")
+					G("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ud = class {
+var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ld = class {
 	constructor(e) {
-		P(this, "found", t(null)), P(this, "at", t(0)), P(this, "session", void 0), P(this, "typed", null), P(this, "answer", Promise.resolve()), this.session = e;
+		j(this, "found", R(null)), j(this, "at", R(0)), j(this, "session", void 0), j(this, "typed", null), j(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1792,7 +1792,7 @@ var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await ce("GET /v1/responses", { query: {
+		let { responses: t } = await b("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1800,26 +1800,26 @@ var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function dd(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = I(() => new ud(e), [e]), o = i ? cd(t.value) : null;
-	return A(() => a.look(o), [a, o]), I(() => {
+function ud(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = O(() => new ld(e), [e]), o = i ? sd(t.value) : null;
+	return U(() => a.look(o), [a, o]), O(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(cd(t.peek()));
+			e = !0, a.look(sd(t.peek()));
 			let i = await a.take();
-			i && (t.value = ld(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = cd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || cd(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || sd(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (_i(n)) e ? o = !0 : s();
+				else if (ea(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1833,187 +1833,187 @@ function dd(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function fd({ desk: e, one: t, name: n, channel: r }) {
-	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = U(n), l = V(!1), u = t.draft(o), [d, f, p] = [
+function dd({ desk: e, one: t, name: n, channel: r }) {
+	let { audience: a } = t.facts.value, o = a !== "all", s = o ? "staff" : t.to.value, c = s === "staff", l = N(n), u = P(!1), d = t.draft(s), [f, p, m] = [
 		t.draft("content"),
 		t.draft("choices"),
 		t.draft("file")
-	], { finder: h, take: g, onKey: _ } = dd(t.session, {
-		text: u,
-		shown: d,
-		file: p,
-		isOn: !s
-	}), v = h.found.value, y = t.draft("quote"), b = hr(r), x = s ? null : b, S = r?.templates.length && !s ? () => t.dialog.value = "template" : void 0, C = s ? void 0 : rd(d.value, f.value), w = t.canPark && !s && !x, T = k(!1), E = () => {
-		T.current = !0, document.querySelector("#write")?.form?.requestSubmit(), T.current = !1;
+	], { finder: g, take: _, onKey: v } = ud(t.session, {
+		text: d,
+		shown: f,
+		file: m,
+		isOn: !c
+	}), y = g.found.value, b = t.draft("quote"), x = gr(r), C = c ? null : x, w = r?.templates.length && !c ? () => t.dialog.value = "template" : void 0, T = c ? void 0 : nd(f.value, p.value), E = t.canPark && !c && !C, D = h(!1), O = () => {
+		D.current = !0, document.querySelector("#write")?.form?.requestSubmit(), D.current = !1;
 	};
-	return m(() => {
-		a && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [a, u.value]), H("div", {
+	return S(() => {
+		o && (t.to.value = t.draft("staff").value ? "staff" : "all");
+	}, [o, d.value]), F("div", {
 		class: "writes",
 		children: [
-			x && H(gr, {
-				obstacle: x,
-				onTemplate: S
+			C && F(_r, {
+				obstacle: C,
+				onTemplate: w
 			}),
-			v && H(od, {
-				finder: h,
-				customer: c,
+			y && F(ad, {
+				finder: g,
+				customer: l,
 				channel: r,
-				onTake: () => void g()
+				onTake: () => void _()
 			}),
-			H(pa, {
+			F(ma, {
 				id: "write",
-				class: s ? "whispers" : "",
-				draft: u,
-				onKey: (e) => _(e) ? !0 : x && _i(e) ? (e.preventDefault(), !0) : !w || e.isComposing || io(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), E(), !0),
-				list: v?.length ? {
-					id: ad,
-					row: `${ad}-${h.at.value}`
+				class: c ? "whispers" : "",
+				draft: d,
+				onKey: (e) => v(e) ? !0 : C && ea(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ao(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), O(), !0),
+				list: y?.length ? {
+					id,
+					row: `${id}-${g.at.value}`
 				} : void 0,
-				disabled: x === "optedOut",
+				disabled: C === "optedOut",
 				focus: e.wantsToWrite,
-				hint: s ? K("write.whisperHint", { name: c }) : pn("write.hint"),
+				hint: c ? G("write.whisperHint", { name: l }) : rr("write.hint"),
 				onSend: (e) => {
 					t.fresh.value = void 0;
-					let n = y.value && !s ? { reply_to: Number(y.value) } : {}, r = t.model.send(function(e, t) {
-						return !t || !["quick_replies", "list"].includes(t.type) || fi(e, t) !== e ? e : `${e}
-${aa(t.items.map(({ title: e = "" }) => e))}`;
-					}(e, C), {
-						audience: o,
+					let n = b.value && !c ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
+						return !t || !["quick_replies", "list"].includes(t.type) || pi(e, t) !== e ? e : `${e}
+${oa(t.items.map(({ title: e = "" }) => e))}`;
+					}(e, T), {
+						audience: s,
 						...n,
-						...C ? { content: C } : {}
+						...T ? { content: T } : {}
 					});
-					s || (p.value && t.model.files?.addFromResponse(..._u(p.value)), T.current && t.parkAfter(r), y.value = "", p.value = "", d.value = "", f.value = "", l.value = !1);
+					c || (m.value && t.model.files?.addFromResponse(...gu(m.value)), D.current && t.parkAfter(r), b.value = "", m.value = "", f.value = "", p.value = "", u.value = !1);
 				},
 				onTyping: (n) => {
-					s || e.socket.send({
+					c || e.socket.send({
 						op: "typing",
 						session: t.session,
 						on: n
 					});
 				},
-				before: H(W, { children: [H("div", {
+				before: F(i, { children: [F("div", {
 					class: "row",
 					children: [
-						H("fieldset", {
+						F("fieldset", {
 							class: "switch",
 							children: [
-								H("legend", {
+								F("legend", {
 									class: "unseen",
-									children: K("write.to")
+									children: G("write.to")
 								}),
-								!a && H(pd, {
+								!o && F(fd, {
 									one: t,
 									to: "all",
-									label: K("write.toCustomer", { name: c })
+									label: G("write.toCustomer", { name: l })
 								}),
-								H(pd, {
+								F(fd, {
 									one: t,
 									to: "staff",
-									label: K("write.toColleagues"),
-									isOnly: a
+									label: G("write.toColleagues"),
+									isOnly: o
 								})
 							]
 						}),
-						H("span", { class: "grow" }),
-						s && H("span", {
+						F("span", { class: "grow" }),
+						c && F("span", {
 							class: "small-text soft cut",
-							children: K("write.unseen", { name: c })
+							children: G("write.unseen", { name: l })
 						})
 					]
-				}), y.value && !s && H("div", {
+				}), b.value && !c && F("div", {
 					class: "row quoting",
-					children: [H(_r, {
+					children: [F(ei, {
 						model: t.model,
-						seq: Number(y.value)
-					}), H(L, {
+						seq: Number(b.value)
+					}), F(B, {
 						bare: !0,
 						small: !0,
-						icon: M,
-						iconLabel: ur("quote.drop"),
-						onClick: () => y.value = ""
+						icon: I,
+						iconLabel: dr("quote.drop"),
+						onClick: () => b.value = ""
 					})]
 				})] }),
-				after: H(W, { children: [
-					!s && H(id, {
-						shown: d,
-						lines: f,
-						isOpen: l
+				after: F(i, { children: [
+					!c && F(rd, {
+						shown: f,
+						lines: p,
+						isOpen: u
 					}),
-					!s && H(td, { file: p }),
-					r && !s && !x && H(W, { children: [H(dr, {
+					!c && F(ed, { file: m }),
+					r && !c && !C && F(i, { children: [F(fr, {
 						channel: r,
-						text: u.value,
-						content: C,
-						hasFile: p.value !== ""
-					}), H(pr, {
+						text: d.value,
+						content: T,
+						hasFile: m.value !== ""
+					}), F(mr, {
 						channel: r,
-						text: u.value,
-						content: C
+						text: d.value,
+						content: T
 					})] }),
-					H("div", {
+					F("div", {
 						class: "row",
 						children: [
-							!x && H(fa, {
+							!C && F(pa, {
 								model: t.model,
-								audience: o,
+								audience: s,
 								low: !0
 							}),
-							!s && x !== "optedOut" && H(W, { children: [H(L, {
+							!c && C !== "optedOut" && F(i, { children: [F(B, {
 								bare: !0,
 								small: !0,
-								icon: rn,
+								icon: en,
 								onClick: () => {
-									v || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									y || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: K("responses.open")
-							}), H(L, {
+								children: G("responses.open")
+							}), F(B, {
 								bare: !0,
 								small: !0,
-								iconLabel: K("choices.open"),
-								icon: ln,
-								"aria-pressed": l.value,
-								onClick: () => l.value = !l.value
+								iconLabel: G("choices.open"),
+								icon: nn,
+								"aria-pressed": u.value,
+								onClick: () => u.value = !u.value
 							})] }),
-							S && !x && H(L, {
+							w && !C && F(B, {
 								bare: !0,
 								small: !0,
-								icon: de,
-								iconLabel: ur("template.title"),
-								onClick: S
+								icon: fe,
+								iconLabel: dr("template.title"),
+								onClick: w
 							}),
-							H("span", {
+							F("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !a && !w && !x && K(s ? "write.back" : "write.how", { key: Y("whisper") })
+								children: !o && !E && !C && G(c ? "write.back" : "write.how", { key: J("whisper") })
 							}),
-							w && H(L, {
+							E && F(B, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: Y("sendAndPark"),
-								onClick: E,
-								children: H("span", {
+								title: J("sendAndPark"),
+								onClick: O,
+								children: F("span", {
 									class: "cut",
-									children: K("park.send")
+									children: G("park.send")
 								})
 							}),
-							H(L, {
+							F(B, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: x !== null,
+								disabled: C !== null,
 								children: [
-									s ? K("write.whisper") : pn("write.send"),
+									c ? G("write.whisper") : rr("write.send"),
 									" ",
-									H(st, { mirror: !0 })
+									F(cn, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			r && t.dialog.value === "template" && H(lr, {
+			r && t.dialog.value === "template" && F(ur, {
 				templates: r.templates,
 				onSend: (e) => t.model.thread.post({
 					op: "send",
@@ -2024,24 +2024,24 @@ ${aa(t.items.map(({ title: e = "" }) => e))}`;
 		]
 	});
 }
-function pd({ one: e, to: t, label: n, isOnly: r }) {
-	return H("label", { children: [
-		H("input", {
+function fd({ one: e, to: t, label: n, isOnly: r }) {
+	return F("label", { children: [
+		F("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && H(le, { size: "small" }),
-		H("span", {
+		t === "staff" && F(le, { size: "small" }),
+		F("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var md = {
+var pd = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2052,368 +2052,368 @@ var md = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, hd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ml(e) : ie(e);
-function gd(e) {
-	let t = md[e.frame.op];
-	return mr(e) ?? (t ? K(t) : e.frame.op);
+}, md = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? pl(e) : M(e);
+function hd(e) {
+	let t = pd[e.frame.op];
+	return hr(e) ?? (t ? G(t) : e.frame.op);
 }
-var _d = "conversation-tags";
-function ef({ desk: e, one: t, onList: r, onPerson: i }) {
-	let { model: a } = t, { nick: o, service: s, queue: c, phase: l, invitedAs: u, thread: d, audience: f } = t.facts.value, p = ei(a), m = l === "open" && f === "all", g = (e) => {
+var gd = "conversation-tags";
+function _d({ desk: e, one: t, onList: n, onPerson: r }) {
+	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d } = t.facts.value, f = ti(i), p = c === "open" && d === "all", m = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, _ = q(o), v = X(t.facts.value), y = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [s && h(s), c && E(c)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return H("section", {
+	}, h = K(a), g = X(t.facts.value), _ = () => t.dialog.value = null, v = e.order.value.waiting.length, y = [o && C(o), s && k(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return F("section", {
 		class: "sheet",
-		"aria-label": K("sheet.title", { name: _ }),
+		"aria-label": G("sheet.title", { name: h }),
 		children: [
-			H("header", { children: [
-				r && H(L, {
+			F("header", { children: [
+				n && F(B, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": K("sheet.back", { count: b }),
-					onClick: r,
+					"aria-label": G("sheet.back", { count: v }),
+					onClick: n,
 					children: [
-						H(dn, { class: "back-arrow" }),
+						F(at, { class: "back-arrow" }),
 						" ",
-						b || ""
+						v || ""
 					]
 				}),
-				H("h2", {
+				F("h2", {
 					class: "cut",
 					dir: "auto",
-					children: _
+					children: h
 				}),
-				H(G, { channel: t.facts.value.channel }),
-				H("span", {
+				F(W, { channel: t.facts.value.channel }),
+				F("span", {
 					class: "soft cut grow",
-					children: x.join(", ")
+					children: y.join(", ")
 				}),
-				v && n() && H(L, {
+				g && z() && F(B, {
 					bare: !0,
 					small: !0,
 					icon: mt,
-					title: K("invite.long"),
+					title: G("invite.long"),
 					onClick: () => t.dialog.value = "invite",
-					children: H("span", {
+					children: F("span", {
 						class: "word extra",
-						children: K("invite.go")
+						children: G("invite.go")
 					})
 				}),
-				v && H(el, { one: t }),
-				t.canPark && H(L, {
+				g && F(_c, { one: t }),
+				t.canPark && F(B, {
 					bare: !0,
 					small: !0,
-					icon: fe,
-					title: K("park.long"),
+					icon: pn,
+					title: G("park.long"),
 					onClick: () => t.dialog.value = "park",
-					children: H("span", {
+					children: F("span", {
 						class: "word extra",
-						children: K("park.go")
+						children: G("park.go")
 					})
 				}),
-				l === "open" && u && H(L, {
+				c === "open" && l && F(B, {
 					small: !0,
 					onClick: () => t.leave(),
-					children: K(`colleague.leave.${u}`)
+					children: G(`colleague.leave.${l}`)
 				}),
-				l === "open" && !u && H(mu, {
+				c === "open" && !l && F(pu, {
 					one: t,
-					isServing: v
+					isServing: g
 				}),
-				H(L, {
+				F(B, {
 					small: !0,
 					class: "fold",
-					icon: mn,
-					onClick: i,
-					children: K("person.title")
+					icon: ir,
+					onClick: r,
+					children: G("person.title")
 				})
 			] }),
-			H(tf, { one: t }),
-			d && H(uu, {
+			F(ef, { one: t }),
+			u && F(lu, {
 				one: t,
-				thread: d
+				thread: u
 			}),
-			t.past.value ? H(hu, {
+			t.past.value ? F(mu, {
 				one: t,
 				past: t.past.value
-			}) : H(ti, {
-				model: a,
-				describe: pu,
-				canWrite: m,
-				onQuote: m && p?.capabilities?.quotes ? g : void 0,
+			}) : F(ni, {
+				model: i,
+				describe: fu,
+				canWrite: p,
+				onQuote: p && f?.capabilities?.quotes ? m : void 0,
 				unread: t.fresh.value,
 				children: [
-					H(sa, { model: a }),
-					H(ra, {
-						model: a,
-						explain: hd,
-						describeWrite: gd,
+					F(ca, { model: i }),
+					F(ia, {
+						model: i,
+						explain: md,
+						describeWrite: hd,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => H(rf, {
+						actions: (e) => F(nf, {
 							one: t,
 							entry: e
 						})
 					}),
-					H(ea, { model: a })
+					F(ta, { model: i })
 				]
 			}),
-			H(af, { one: t }),
-			l === "open" ? H(fd, {
+			F(rf, { one: t }),
+			c === "open" ? F(dd, {
 				desk: e,
 				one: t,
-				name: _,
-				channel: p
-			}) : H(du, {
+				name: h,
+				channel: f
+			}) : F(uu, {
 				desk: e,
 				one: t,
-				name: _,
-				onFinish: i
+				name: h,
+				onFinish: r
 			}),
-			v && t.dialog.value === "invite" && H(eu, {
+			g && t.dialog.value === "invite" && F(_l, {
 				one: t,
-				onClose: y
+				onClose: _
 			}),
-			v && t.dialog.value === "park" && H(su, {
+			g && t.dialog.value === "park" && F(ou, {
 				one: t,
-				onClose: y
+				onClose: _
 			})
 		]
 	});
 }
-function tf({ one: e }) {
+function ef({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return H(ca, {
-		id: _d,
-		label: K("tags.title"),
-		addLabel: K("tags.add"),
+	return F(la, {
+		id: gd,
+		label: G("tags.title"),
+		addLabel: G("tags.add"),
 		tags: t,
-		available: f(n),
+		available: u(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var nf = [
+var tf = [
 	410,
 	413,
 	422
 ];
-function rf({ one: e, entry: t }) {
+function nf({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !nf.includes(a?.status ?? 0) ? H(L, {
+	return i.op === "send" ? n === "refused" && !tf.includes(a?.status ?? 0) ? F(B, {
 		small: !0,
 		onClick: () => e.model.resend(t),
-		children: K("pending.again")
-	}) : n !== "sending" || r ? null : H(L, {
+		children: G("pending.again")
+	}) : n !== "sending" || r ? null : F(B, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: K("pending.back")
+		children: G("pending.back")
 	}) : null;
 }
-function af({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - u.value) / 1e3) : 0;
-	return hn.value ? n === "open" ? uo(e.facts.value) ? H("p", {
+function rf({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - d.value) / 1e3) : 0;
+	return mn.value ? n === "open" ? uo(e.facts.value) ? F("p", {
 		class: "notice overdue",
-		children: [H(_n, {}), K("sheet.overdue", { name: U(q(o)) })]
-	}) : t ? H("p", {
+		children: [F(ae, {}), G("sheet.overdue", { name: N(K(a)) })]
+	}) : t ? F("p", {
 		class: "notice",
-		children: K("sheet.closes", { time: F(s) })
-	}) : r.get(i)?.away ? H("p", {
+		children: G("sheet.closes", { time: L(s) })
+	}) : r.get(i)?.away ? F("p", {
 		class: "notice quiet",
-		children: [H(le, {}), K("sheet.away", { name: U(q(o)) })]
-	}) : null : null : H("p", {
+		children: [F(le, {}), G("sheet.away", { name: N(K(a)) })]
+	}) : null : null : F("p", {
 		class: "notice",
 		role: "status",
-		children: [H(pt, {}), H("span", { children: [
-			H("b", { children: K("lost.since", { time: sn(a.value) }) }),
+		children: [F(he, {}), F("span", { children: [
+			F("b", { children: G("lost.since", { time: nt(o.value) }) }),
 			" ",
-			K("lost.writeOn")
+			G("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function of(e) {
-	let { value: t } = e.facts, r = X(t) && n(), i = (t.phase === "open" || t.phase === "wrap-up") && f(t.unit).length > 0, a = r ? t.consults.filter(({ agent: e }) => e) : [];
+function af(e) {
+	let { value: t } = e.facts, n = X(t) && z(), r = (t.phase === "open" || t.phase === "wrap-up") && u(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
-		r && {
-			label: K("invite.long"),
+		n && {
+			label: G("invite.long"),
 			icon: mt,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: K("park.long"),
-			icon: fe,
+			label: G("park.long"),
+			icon: pn,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
-		i && {
-			label: K("tags.add"),
-			icon: ft,
+		r && {
+			label: G("tags.add"),
+			icon: ut,
 			key: "tag",
-			run: () => nn("conversation-tags")
+			run: () => sn("conversation-tags")
 		},
-		...a.flatMap((t) => rl(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => nl(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: he
+			icon: on
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function sf(e) {
+function of(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: K(t, { name: q(i) }),
+		label: G(t, { name: K(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", fe)), ...sl(e).map(n("pull.takeWhom", v))];
+	return [...t.map(n("workbin.resumeWhom", pn)), ...ol(e).map(n("pull.takeWhom", y))];
 }
 // src/desk/commands/commands.ts
-var cf = () => document.getElementById("write")?.focus();
-function lf(e, t) {
+var sf = () => document.getElementById("write")?.focus();
+function cf(e, t) {
 	return [
+		...lf(e, t),
 		...uf(e, t),
-		...df(e, t),
-		...ff(e),
+		...df(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !n() || ni(z.value?.channels, t).length === 0 ? [] : [{
+			return !z() || ri(r.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: ur("new.title"),
-				icon: y,
+				label: dr("new.title"),
+				icon: x,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...sf(e)
+		...of(e)
 	];
 }
-function uf(e, t) {
+function lf(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
 	let { phase: r } = n.facts.value, i = X(n.facts.value);
 	return [
 		i && {
 			group: "here",
-			label: K("transfer.long"),
-			icon: lt,
+			label: G("transfer.long"),
+			icon: pe,
 			key: "transfer",
-			run: () => nn("transfer")
+			run: () => sn("transfer")
 		},
 		i && {
 			group: "here",
-			label: K("write.toColleagues"),
+			label: G("write.toColleagues"),
 			icon: le,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), cf();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), sf();
 			}(e)
 		},
 		(i || r === "wrap-up") && {
 			group: "here",
-			label: K("finish.long"),
-			icon: rr,
+			label: G("finish.long"),
+			icon: ar,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${tl} [name="disposition"]`), n = document.getElementById(tl)?.contains(document.activeElement);
-				n ? document.querySelector(`#${tl}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${el} [name="disposition"]`), n = document.getElementById(el)?.contains(document.activeElement);
+				n ? document.querySelector(`#${el}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...of(n),
+		...af(n),
 		i && {
 			group: "here",
-			label: K("more.close"),
-			icon: M,
+			label: G("more.close"),
+			icon: I,
 			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: K(i ? "more.leave" : "more.leaveCoaching"),
-			icon: w,
+			label: G(i ? "more.leave" : "more.leaveCoaching"),
+			icon: D,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: K("person.long"),
-			icon: mn,
+			label: G("person.long"),
+			icon: ir,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: K("done.close"),
-			icon: M,
+			label: G("done.close"),
+			icon: I,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function df(e, t) {
-	let [n] = e.offers.value, r = q(n?.nick);
+function uf(e, t) {
+	let [n] = e.offers.value, r = K(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: K("offer.acceptWhom", { name: r }),
-			icon: rr,
+			label: G("offer.acceptWhom", { name: r }),
+			icon: ar,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: K("offer.declineWhom", { name: r }),
-			icon: M,
+			label: G("offer.declineWhom", { name: r }),
+			icon: I,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: K("own.toggle"),
-			icon: v,
+			label: G("own.toggle"),
+			icon: y,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...uc().map((t) => ({
+		...lc().map((t) => ({
 			group: "self",
-			label: `${K("own.notReady")}: ${lc(t)}`,
-			icon: v,
+			label: `${G("own.notReady")}: ${cc(t)}`,
+			icon: y,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(ic).filter((e) => e !== Q.value).map((e) => ({
+		...Object.keys(Q).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: K(`sound.${e}`),
-			icon: ee,
+			label: G(`sound.${e}`),
+			icon: te,
 			run: () => function(e) {
-				Q.value = e, rc.set("loudness", e), hs(ic[e]);
+				$.value = e, rc.set("loudness", e), hs(Q[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: K("keys.title"),
-			icon: ln,
+			label: G("keys.title"),
+			icon: nn,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: K("own.signOut"),
-			icon: st,
-			run: () => void S()
+			label: G("own.signOut"),
+			icon: cn,
+			run: () => void ln()
 		}
 	].filter((e) => e !== !1);
 }
-function ff(e) {
+function df(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2421,44 +2421,44 @@ function ff(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${q(n)}${i}`,
-			icon: ae,
+			label: `${K(n)}${i}`,
+			icon: s,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: K("keys.next"),
-			icon: g,
+			label: G("keys.next"),
+			icon: _,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: K("keys.previous"),
-			icon: nr,
+			label: G("keys.previous"),
+			icon: et,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function pf({ name: e, nth: t }, n, r) {
+function ff({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: cf,
-		part: mf
+		write: sf,
+		part: pf
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = lf(n, r).find(({ key: t }) => t === e);
+	let a = cf(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function mf() {
+function pf() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2468,7 +2468,7 @@ function mf() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var hf = {
+var mf = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2488,11 +2488,11 @@ var hf = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function gf(e) {
-	return e === "park" || e === "sendAndPark" ? z.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? f().length > 0 : e !== "invite" || n();
+function hf(e) {
+	return e === "park" || e === "sendAndPark" ? r.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? u().length > 0 : e !== "invite" || z();
 }
-function _f({ onClose: e }) {
-	let t = V(null), n = V(""), r = (e, r) => {
+function gf({ onClose: e }) {
+	let t = P(null), n = P(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -2501,377 +2501,377 @@ function _f({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : ro(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && to(r, i) ? "" : K(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : io(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		n.value = a && no(r, i) ? "" : G(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return H(oa, {
-		label: K("keys.title"),
+	return F(sa, {
+		label: G("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			H("h2", { children: K("keys.title") }),
-			H("dl", { children: Object.keys(J).filter(gf).map((e) => H("div", { children: [H("dt", { children: K(hf[e]) }), H("dd", { children: ga.includes(e) ? H("kbd", { children: Y(e) }) : H("button", {
+			F("h2", { children: G("keys.title") }),
+			F("dl", { children: Object.keys(q).filter(hf).map((e) => F("div", { children: [F("dt", { children: G(mf[e]) }), F("dd", { children: _a.includes(e) ? F("kbd", { children: J(e) }) : F("button", {
 				type: "button",
-				"aria-label": K("keys.change", {
-					command: K(hf[e]),
-					key: Y(e)
+				"aria-label": G("keys.change", {
+					command: G(mf[e]),
+					key: J(e)
 				}),
 				onClick: () => t.value = e,
 				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: H("kbd", { children: t.value === e ? K("keys.press") : Y(e) })
+				children: F("kbd", { children: t.value === e ? G("keys.press") : J(e) })
 			}) })] }, e)) }),
-			H("p", {
+			F("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			H("div", {
+			F("div", {
 				class: "row",
-				children: [H("span", {
+				children: [F("span", {
 					class: "grow small-text soft",
-					children: K("keys.how")
-				}), H(L, {
+					children: G("keys.how")
+				}), F(B, {
 					onClick: e,
-					children: K("keys.close")
+					children: G("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var ep = [
+var _f = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], tp = {
+], ep = {
 	all: 8,
 	found: 12
 };
-function np(e, t) {
-	let n = it(t).split(/\s+/).filter(Boolean);
+function tp(e, t) {
+	let n = rt(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = it(e).split(/[^\p{L}\p{N}]+/u);
+		let t = rt(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function rp({ all: e, customer: t, onContact: r, onClose: i }) {
-	let a = V(""), o = V(0), s = k(null), { contacts: c } = ci(n() ? a.value : ""), l = c.map((e) => ({
+function np({ all: e, customer: t, onContact: n, onClose: r }) {
+	let i = P(""), a = P(0), o = h(null), { contacts: s } = li(z() ? i.value : ""), c = s.map((e) => ({
 		group: "contacts",
-		label: ai(e),
-		detail: ui(e),
-		icon: he,
-		run: () => r(e)
-	})), u = [...np(e, a.value), ...l], d = K(n() ? "commands.findContacts" : "commands.find"), f = ep.map((e) => ({
+		label: oi(e),
+		detail: di(e),
+		icon: on,
+		run: () => n(e)
+	})), l = [...tp(e, i.value), ...c], u = G(z() ? "commands.findContacts" : "commands.find"), d = _f.map((e) => ({
 		group: e,
-		rows: u.filter((t) => t.group === e).slice(0, a.value ? tp.found : tp.all)
-	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
-		e && (i(), setTimeout(e.run));
+		rows: l.filter((t) => t.group === e).slice(0, i.value ? ep.found : ep.all)
+	})).filter(({ rows: e }) => e.length), f = d.flatMap((e) => e.rows), p = (e) => {
+		e && (r(), setTimeout(e.run));
 	};
-	return A(() => s.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), H(oa, {
-		label: K("commands.title"),
+	return U(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), F(sa, {
+		label: G("commands.title"),
 		class: "palette",
-		onClose: i,
+		onClose: r,
 		children: [
-			H("div", {
+			F("div", {
 				class: "ask",
 				children: [
-					H(at, {}),
-					H("input", {
+					F(st, {}),
+					F("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": p.length ? `command-${o.value}` : void 0,
-						"aria-label": d,
-						placeholder: d,
+						"aria-activedescendant": f.length ? `command-${a.value}` : void 0,
+						"aria-label": u,
+						placeholder: u,
 						onInput: ({ currentTarget: e }) => {
-							a.value = e.value, o.value = 0;
+							i.value = e.value, a.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) o.value = (o.value + t + p.length) % Math.max(1, p.length);
-							else if (e.key === "Enter" && !e.isComposing) m(p[o.value]);
+							if (t) a.value = (a.value + t + f.length) % Math.max(1, f.length);
+							else if (e.key === "Enter" && !e.isComposing) p(f[a.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					H("kbd", { children: "Esc" })
+					F("kbd", { children: "Esc" })
 				]
 			}),
-			H("div", {
+			F("div", {
 				id: "commands",
-				ref: s,
+				ref: o,
 				role: "listbox",
-				"aria-label": K("commands.title"),
+				"aria-label": G("commands.title"),
 				class: "found",
-				children: [f.map(({ group: e, rows: n }) => H("div", {
+				children: [d.map(({ group: e, rows: n }) => F("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [H("p", {
+					children: [F("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? K("commands.here", { name: t }) : K(`commands.${e}`)
+						children: e === "here" ? G("commands.here", { name: t }) : G(`commands.${e}`)
 					}), n.map((e) => {
-						let t = p.indexOf(e), { icon: n, key: r, label: i, detail: a } = e;
-						return H("div", {
+						let t = f.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
+						return F("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === o.value,
-							onPointerMove: () => o.value = t,
-							onClick: () => m(e),
+							"aria-selected": t === a.value,
+							onPointerMove: () => a.value = t,
+							onClick: () => p(e),
 							children: [
-								H(n, {}),
-								H("span", {
+								F(n, {}),
+								F("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										a && H("span", {
+										o && F("span", {
 											class: "soft small-text",
-											children: a
+											children: o
 										})
 									]
 								}),
-								r && H("kbd", { children: Y(r) })
+								r && F("kbd", { children: J(r) })
 							]
 						}, t);
 					})]
-				}, e)), p.length === 0 && H("p", {
+				}, e)), f.length === 0 && F("p", {
 					class: "group",
-					children: K("commands.none")
+					children: G("commands.none")
 				})]
 			}),
-			H("p", {
+			F("p", {
 				class: "how",
-				children: [H("span", { children: [
-					H("kbd", { children: "↑" }),
+				children: [F("span", { children: [
+					F("kbd", { children: "↑" }),
 					" ",
-					H("kbd", { children: "↓" }),
+					F("kbd", { children: "↓" }),
 					" ",
-					K("commands.choose")
-				] }), H("span", { children: [
-					H("kbd", { children: "Enter" }),
+					G("commands.choose")
+				] }), F("span", { children: [
+					F("kbd", { children: "Enter" }),
 					" ",
-					K("commands.do")
+					G("commands.do")
 				] })]
 			})
 		]
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function ip({ desk: e }) {
+function rp({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? H(fr, {
+	return t ? F(pr, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function ap({ desk: e }) {
-	return e.trouble.value ? H("p", {
+function ip({ desk: e }) {
+	return e.trouble.value ? F("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, H(L, {
+		children: [e.trouble.value, F(B, {
 			bare: !0,
 			small: !0,
-			icon: M,
-			iconLabel: K("trouble.close"),
+			icon: I,
+			iconLabel: G("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function op({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, i = q(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return H("section", {
+function ap({ one: e }) {
+	let { nick: t, contact: n, data: r } = e.facts.value, i = K(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return F("section", {
 		class: "contact-section",
-		children: [H("div", {
+		children: [F("div", {
 			class: "row who",
-			children: [H(te, {
+			children: [F(re, {
 				name: i,
 				class: "big"
-			}), H("div", {
+			}), F("div", {
 				class: "grow",
-				children: [H("h2", {
+				children: [F("h2", {
 					dir: "auto",
 					children: i
-				}), H(sp, { facts: e.facts.value })]
+				}), F(op, { facts: e.facts.value })]
 			})]
-		}), H("dl", {
+		}), F("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => H(li, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => F(ui, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function sp({ facts: { identity: e, link: t } }) {
+function op({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
-	return H("p", {
+	return F("p", {
 		class: "small-text soft row",
-		children: [n ? H(et, {
+		children: [n ? F(tr, {
 			size: "small",
 			class: "proved"
-		}) : H(mn, { size: "small" }), H("span", {
+		}) : F(ir, { size: "small" }), F("span", {
 			class: "cut",
-			children: e ? K("person.proved", { identity: U(e) }) : K(n ? "person.verified" : "person.said")
+			children: e ? G("person.proved", { identity: N(e) }) : G(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function cp({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = ii(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = gn(async () => h ? or(d) : null, `${d} ${h}`), _ = g.value?.address, v = _ ? [{
+function sp({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: a, contact: o, data: s, phase: c, channel: l, invitedAs: u, isClosed: d } = t.facts.value, { session: f } = t, m = ai(n?.contact_id ?? f, f, n?.seq), h = n?.previous, { value: g } = m.profile.data, _ = l !== "" && !g && !!m.profile.problem.value, { data: v } = _n(async () => _ ? sr(f) : null, `${f} ${_}`), y = v.value?.address, b = y ? [{
 		kind: "channel",
-		scope: c,
-		value: _,
+		scope: l,
+		value: y,
 		verified: !1
-	}] : [], y = {
-		name: m?.attributes.name ?? r,
-		identifiers: m?.identifiers ?? v,
-		channel: c
+	}] : [], x = {
+		name: g?.attributes.name ?? r,
+		identifiers: g?.identifiers ?? b,
+		channel: l
 	};
-	return H(si, {
-		contact: f,
+	return F(ci, {
+		contact: m,
 		conversation: {
-			session: d,
-			name: q(r),
-			unit: i,
-			attributes: a,
+			session: f,
+			name: K(r),
+			unit: a,
+			attributes: o,
 			revision: JSON.stringify([
 				n?.seq,
-				f.profile.data.value?.version,
-				o
+				m.profile.data.value?.version,
+				s
 			])
 		},
-		status: H(sp, { facts: t.facts.value }),
-		actions: H(W, { children: [H(sr, {
-			recipient: y,
+		status: F(op, { facts: t.facts.value }),
+		actions: F(i, { children: [F(cr, {
+			recipient: x,
 			onOpen: (t) => e.newMessage.value = t
-		}), !l && H(cr, {
-			session: d,
-			name: q(r),
-			isOnChannel: c !== "",
-			revision: u
+		}), !u && F(lr, {
+			session: f,
+			name: K(r),
+			isOnChannel: l !== "",
+			revision: d
 		})] }),
-		readOnly: s === "done",
+		readOnly: c === "done",
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			_ && H(li, {
+			y && F(ui, {
 				name: "channel",
-				value: _
+				value: y
 			}),
-			Object.entries(o).map(([e, t]) => H(li, {
+			Object.entries(s).map(([e, t]) => F(ui, {
 				name: e,
 				value: t
 			}, e)),
-			p && H(oi, {
-				label: K("person.previous"),
+			h && F(si, {
+				label: G("person.previous"),
 				children: [
-					j(p.agent),
+					p(h.agent),
 					", ",
-					_t(p.at)
+					ft(h.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var lp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function up(e, t) {
-	let { records: n } = await ce("GET /v1/records", { query: {
+var cp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function lp(e, t) {
+	let { records: n } = await b("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && lp(t, n));
+	return n.filter((n) => n.session !== e && cp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var dp = 5;
-function fp({ one: e }) {
-	let t = V([]), n = V(!1), { session: r } = e;
-	if (se(() => {
-		let { contact: n, identity: i } = e.facts.value;
-		!z.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || up(r, {
+var up = 5;
+function dp({ one: e }) {
+	let t = P([]), n = P(!1), { session: i } = e;
+	if (f(() => {
+		let { contact: n, identity: a } = e.facts.value;
+		!r.value || !a && Object.keys(n).every((e) => e === "name") || t.peek().length || lp(i, {
 			contact: n,
-			identity: i
+			identity: a
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, dp);
-	return H("section", { children: [
-		H("h2", { children: [
-			K("earlier.title"),
+	let a = n.value ? t.value : t.value.slice(0, up);
+	return F("section", { children: [
+		F("h2", { children: [
+			G("earlier.title"),
 			" ",
-			H("span", {
+			F("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		H("ul", {
+		F("ul", {
 			class: "past",
-			children: i.map((t) => H("li", { children: H("button", {
+			children: a.map((t) => F("li", { children: F("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					H(ae, { size: "small" }),
-					H("span", {
+					F(s, { size: "small" }),
+					F("span", {
 						class: "cut",
-						children: [h(t.service), t.disposition && D(t.disposition)].filter(Boolean).join(", ")
+						children: [C(t.service), t.disposition && A(t.disposition)].filter(Boolean).join(", ")
 					}),
-					H("time", {
+					F("time", {
 						dateTime: t.started,
-						children: nt(t.started)
+						children: gt(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && H(L, {
+		a.length < t.value.length && F(B, {
 			bare: !0,
 			small: !0,
 			onClick: () => n.value = !0,
-			children: K("earlier.all", { count: t.value.length })
+			children: G("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var pp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? K("people.you") : n.party(e)?.nick || (t ? j(t) : "");
-function mp({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = V(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : H("section", { children: [
-		H("h2", { children: [K("notes.title"), a && !r.value && H(L, {
+var fp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? G("people.you") : n.party(e)?.nick || (t ? p(t) : "");
+function pp({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, r = P(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : F("section", { children: [
+		F("h2", { children: [G("notes.title"), a && !r.value && F(B, {
 			bare: !0,
 			small: !0,
-			icon: rt,
+			icon: _t,
 			onClick: () => r.value = !0,
-			children: K("notes.add")
+			children: G("notes.add")
 		})] }),
-		t.map((t) => H("div", {
+		t.map((t) => F("div", {
 			class: "saved-note",
-			children: [H(ma, {
+			children: [F(ha, {
 				text: t.text,
 				markdown: !0
-			}), H("span", {
+			}), F("span", {
 				class: "small-text soft",
 				children: [
-					pp(t, e),
+					fp(t, e),
 					" ",
-					dt(t.at)
+					lt(t.at)
 				]
 			})]
 		}, t.seq)),
-		r.value && H("form", {
+		r.value && F("form", {
 			class: "new-note",
 			onSubmit: (t) => {
 				t.preventDefault(), i.value.trim() && e.model.thread.post({
@@ -2879,252 +2879,252 @@ function mp({ one: e }) {
 					text: i.value.trim()
 				}), i.value = "", r.value = !1;
 			},
-			children: [H("textarea", {
+			children: [F("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": K("notes.text"),
+				"aria-label": G("notes.text"),
 				value: i.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), H("div", {
+			}), F("div", {
 				class: "row",
-				children: [H(L, {
+				children: [F(B, {
 					type: "submit",
 					small: !0,
-					children: K("notes.save")
-				}), H(L, {
+					children: G("notes.save")
+				}), F(B, {
 					bare: !0,
 					small: !0,
 					onClick: () => r.value = !1,
-					children: K("notes.later")
+					children: G("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function hp({ one: e }) {
+function mp({ one: e }) {
 	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return i.length === 0 ? null : H("section", { children: [H("h2", { children: K("people.title") }), H("ul", {
+	return i.length === 0 ? null : F("section", { children: [F("h2", { children: G("people.title") }), F("ul", {
 		class: "people",
-		children: [i.map((t) => H("li", {
-			class: gp(t) ? "unseen-by-customer" : "",
+		children: [i.map((t) => F("li", {
+			class: hp(t) ? "unseen-by-customer" : "",
 			children: [
-				H(te, {
+				F(re, {
 					name: t.nick ?? "",
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: p } : {}
+					...t.role === "bot" ? { icon: m } : {}
 				}),
-				H("span", {
+				F("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? K("people.you") : q(t.nick)
+					children: t.party === n ? G("people.you") : K(t.nick)
 				}),
-				H("span", {
+				F("span", {
 					class: "small-text soft",
-					children: _p(t, e)
+					children: gp(t, e)
 				}),
-				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => H(il, {
+				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => F(rl, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => H(al, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => F(il, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var gp = ({ audience: e = "all" }) => e !== "all";
-function _p(e, t) {
-	if (e.away) return K("people.away");
-	if (t.model.typists.value.has(e.party)) return K("people.writes");
+var hp = ({ audience: e = "all" }) => e !== "all";
+function gp(e, t) {
+	if (e.away) return G("people.away");
+	if (t.model.typists.value.has(e.party)) return G("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? K(`people.${n.mode}`) : e.audience === "supervisors" ? K("people.watches") : gp(e) ? K("people.coaches") : e.role === "customer" ? K("people.customer") : e.party === t.facts.value.me ? K("people.youAnswer") : K(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? G(`people.${n.mode}`) : e.audience === "supervisors" ? G("people.watches") : hp(e) ? G("people.coaches") : e.role === "customer" ? G("people.customer") : e.party === t.facts.value.me ? G("people.youAnswer") : G(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function em({ desk: e, one: t, isOpen: r, onClose: i }) {
+function _p({ desk: e, one: t, isOpen: n, onClose: r }) {
 	let { phase: a, audience: o, invitedAs: s } = t.facts.value;
-	return H("aside", {
-		class: `side ${r ? "open" : ""}`,
-		"aria-label": K("person.title"),
+	return F("aside", {
+		class: `side ${n ? "open" : ""}`,
+		"aria-label": G("person.title"),
 		children: [
-			H(L, {
+			F(B, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: M,
-				iconLabel: K("person.close"),
-				onClick: i
+				icon: I,
+				iconLabel: G("person.close"),
+				onClick: r
 			}),
-			n() && a !== "taking" ? H(cp, {
+			z() && a !== "taking" ? F(sp, {
 				desk: e,
 				one: t
-			}) : H(W, { children: [H(op, { one: t }), !n() && H(fp, { one: t }, t.session)] }),
-			H(mp, { one: t }),
-			H(hp, { one: t }),
-			o === "all" && !s && H(nl, {
+			}) : F(i, { children: [F(ap, { one: t }), !z() && F(dp, { one: t }, t.session)] }),
+			F(pp, { one: t }),
+			F(mp, { one: t }),
+			o === "all" && !s && F(tl, {
 				one: t,
 				hidden: a === "done" || a === "taking"
 			}),
-			t.canPark && H(ou, { one: t })
+			t.canPark && F(au, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var tm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, nm = t(tm());
-addEventListener("hashchange", () => nm.value = tm());
-function rm({ desk: e, session: t }) {
-	A(() => oe(() => e.socket.lastReceivedAt), [e]);
-	let n = V(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
-	return H("div", {
+var em = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, tm = R(em());
+addEventListener("hashchange", () => tm.value = em());
+function nm({ desk: e, session: t }) {
+	U(() => oe(() => e.socket.lastReceivedAt), [e]);
+	let n = P(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+	return F("div", {
 		class: "staff desk embedded",
 		children: [
-			H("main", { children: [r && !i ? H("div", {
+			F("main", { children: [r && !i ? F("div", {
 				class: "panel",
 				"data-phase": r.facts.value.phase,
 				"data-session": t,
-				children: [H(ef, {
+				children: [F(_d, {
 					desk: e,
 					one: r,
 					onPerson: () => n.value = !n.value
-				}), H(em, {
+				}), F(_p, {
 					desk: e,
 					one: r,
 					isOpen: n.value,
 					onClose: () => n.value = !1
 				})]
-			}) : H("section", {
+			}) : F("section", {
 				class: "sheet wide",
-				"aria-label": K("empty.title"),
-				children: H("div", {
+				"aria-label": G("empty.title"),
+				children: F("div", {
 					class: "empty",
-					children: i ? H("ul", {
-						"aria-label": K("offer.title"),
-						children: H(so, {
+					children: i ? F("ul", {
+						"aria-label": G("offer.title"),
+						children: F(so, {
 							offer: i,
 							rings: !0,
 							onAccept: () => e.accept(i),
 							onDecline: () => e.decline(i)
 						})
-					}) : H("p", {
+					}) : F("p", {
 						role: "status",
-						children: K("embedded.notYours")
+						children: G("embedded.notYours")
 					})
 				})
-			}), H(ap, { desk: e })] }),
-			H(ip, { desk: e }),
-			H("footer", {
-				class: `status ${hn.value ? "" : "lost"}`,
+			}), F(ip, { desk: e })] }),
+			F(rp, { desk: e }),
+			F("footer", {
+				class: `status ${mn.value ? "" : "lost"}`,
 				children: [
-					H("h1", {
+					F("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					H("span", { class: "grow" }),
-					H(on, { state: e.socket.state.value })
+					F("span", { class: "grow" }),
+					F(un, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function im({ desk: e }) {
-	let t = i.value.filter(({ personal: e, own: t }) => e && !t);
-	return H(W, { children: [e.workbins.listings.value.map((t) => H(am, {
+function rm({ desk: e }) {
+	let t = ce.value.filter(({ personal: e, own: t }) => e && !t);
+	return F(i, { children: [e.workbins.listings.value.map((t) => F(im, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && H("select", {
+	}, t.workbin)), t.length > 0 && F("select", {
 		class: "field colleague-workbin",
-		"aria-label": K("workbin.colleague"),
+		"aria-label": G("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [H("option", {
+		children: [F("option", {
 			value: "",
-			children: K("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => H("option", {
+			children: G("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => F("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function am({ desk: e, listing: t }) {
+function im({ desk: e, listing: t }) {
 	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
 	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let a = ir(n);
-	return H("section", {
+	let o = a(n);
+	return F("section", {
 		class: "workbin",
-		"aria-label": a,
+		"aria-label": o,
 		children: [
-			H("h2", { children: [
-				H("b", { children: a }),
+			F("h2", { children: [
+				F("b", { children: o }),
 				" ",
 				i.length,
 				r && "+",
 				" ",
-				H("span", { children: K("workbin.order") })
+				F("span", { children: G("workbin.order") })
 			] }),
-			H("ul", { children: i.map((t) => H(om, {
+			F("ul", { children: i.map((t) => F(am, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r && H(L, {
+			r && F(B, {
 				bare: !0,
 				small: !0,
 				class: "more",
 				onClick: () => e.workbins.showMore(n),
-				children: K("workbin.more")
+				children: G("workbin.more")
 			})
 		]
 	});
 }
-function om({ desk: e, entry: t }) {
-	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = q(r), c = e.preview.value?.session === n;
-	return H("li", {
+function am({ desk: e, entry: t }) {
+	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = K(r), c = e.preview.value?.session === n;
+	return F("li", {
 		class: "takeable",
-		children: [H("button", {
+		children: [F("button", {
 			type: "button",
 			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
 			"aria-current": c ? "true" : void 0,
 			onClick: () => e.showPreview(t),
 			children: [
-				H(fe, {}),
-				H("span", {
+				F(pn, {}),
+				F("span", {
 					class: "name",
 					children: [
-						H("b", {
+						F("b", {
 							class: "cut",
 							dir: "auto",
 							children: s
 						}),
-						a && H("span", {
+						a && F("span", {
 							class: "count",
-							children: K("workbin.unread")
+							children: G("workbin.unread")
 						}),
-						H(G, {
+						F(W, {
 							channel: o.channel,
 							bare: !0
 						})
 					]
 				}),
-				H("span", {
+				F("span", {
 					class: "time",
-					children: B(i, u.value)
+					children: H(i, d.value)
 				})
 			]
-		}), H(L, {
+		}), F(B, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("workbin.resumeWhom", { name: s }),
+			"aria-label": G("workbin.resumeWhom", { name: s }),
 			disabled: e.pulling.value.has(n),
 			onClick: () => void e.pull(n),
-			children: K("workbin.resume")
+			children: G("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var $ = [
+var om = [
 	"waiting",
 	"answered",
 	"filing",
@@ -3150,13 +3150,13 @@ function um(e) {
 }
 function dm(e) {
 	let t;
-	return O(() => {
+	return V(() => {
 		let n = e();
-		return t = t && $.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && om.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
 function fm(e, t) {
-	let n = new Set($.flatMap((e) => t[e])), r = new Set($.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+	let n = new Set(om.flatMap((e) => t[e])), r = new Set(om.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3167,15 +3167,15 @@ function fm(e, t) {
 // src/desk/list/Line.tsx
 var pm = 300;
 function mm({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = q(i), m = e.model.typists.value.has(l), h = a?.by === e.facts.value.customer, g = I(() => !a || h ? a?.text ?? "" : gi(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? K("line.writes") : s === "taking" ? K("line.taking") : g), y = H("span", {
+	let { nick: i, last: a, since: o, phase: s, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = K(i), m = e.model.typists.value.has(l), h = a?.by === e.facts.value.customer, g = O(() => !a || h ? a?.text ?? "" : _i(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? G("line.writes") : s === "taking" ? G("line.taking") : g), y = F("span", {
 		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && H("b", {
+		children: [_ && F("b", {
 			class: "draft",
-			children: [K("line.draft"), " "]
+			children: [G("line.draft"), " "]
 		}), v]
 	}), b = o && !n ? c(o) : 0, x = uo(e.facts.value);
-	return H("li", { children: H("button", {
+	return F("li", { children: F("button", {
 		type: "button",
 		class: `line ${n ? "brief" : `tide ${x || b >= pm ? "hot" : b >= pm * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
@@ -3183,40 +3183,40 @@ function mm({ one: e, isHere: t, brief: n, onOpen: r }) {
 		style: { "--t": x ? 1 : b / pm },
 		onClick: () => r(e.session),
 		children: [
-			H(ri, { channel: d }),
-			H("span", {
+			F(ii, { channel: d }),
+			F("span", {
 				class: "name",
 				children: [
-					H("b", {
+					F("b", {
 						class: "cut",
 						dir: "auto",
 						children: p
 					}),
-					f > 0 && H("span", {
+					f > 0 && F("span", {
 						class: "count",
-						children: [f, H("span", {
+						children: [f, F("span", {
 							class: "unseen",
-							children: [" ", K("line.unread", { count: f })]
+							children: [" ", G("line.unread", { count: f })]
 						})]
 					}),
-					H(G, {
+					F(W, {
 						channel: d,
 						bare: !0
 					}),
-					x && H("span", {
+					x && F("span", {
 						class: "overdue",
-						children: K("line.overdue")
+						children: G("line.overdue")
 					}),
-					u && H("span", {
+					u && F("span", {
 						class: `invited ${u}`,
-						children: K(`invite.${u}`)
+						children: G(`invite.${u}`)
 					}),
 					n && y
 				]
 			}),
-			H("span", {
+			F("span", {
 				class: "time",
-				children: o && !n ? F(b) : a && H(hm, { at: a.at })
+				children: o && !n ? L(b) : a && F(hm, { at: a.at })
 			}),
 			!n && y
 		]
@@ -3224,7 +3224,7 @@ function mm({ one: e, isHere: t, brief: n, onOpen: r }) {
 }
 function hm({ at: e }) {
 	let t = Math.floor(c(e) / 60);
-	return t < 1 ? H(W, { children: K("line.now") }) : t < 60 ? H(W, { children: K("line.minutes", { minutes: t }) }) : H(W, { children: un(e, u.value) === 0 ? dt(e) : nt(e, u.value) });
+	return t < 1 ? F(i, { children: G("line.now") }) : t < 60 ? F(i, { children: G("line.minutes", { minutes: t }) }) : F(i, { children: it(e, d.value) === 0 ? lt(e) : gt(e, d.value) });
 }
 // src/desk/list/Lines.tsx
 var gm = 8e3, _m = {
@@ -3235,58 +3235,58 @@ var gm = 8e3, _m = {
 };
 function eh({ desk: e, onCommands: t, onOpen: n }) {
 	let { order: r, onPointer: i, onRest: a } = rh(e), { value: o } = e.offers;
-	return H("aside", {
+	return F("aside", {
 		class: "lines",
-		"aria-label": K("list.title"),
+		"aria-label": G("list.title"),
 		children: [
-			H("h1", {
+			F("h1", {
 				class: "unseen",
-				children: K("list.title")
+				children: G("list.title")
 			}),
-			H(dc, {
+			F(uc, {
 				desk: e,
 				onCommands: t
 			}),
-			H("p", {
+			F("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && oo(o[0], "notify.offer")
+				children: o[0] && Y(o[0], "notify.offer")
 			}),
-			H(th, { desk: e }),
-			H(fc, { desk: e }),
-			H("ul", {
+			F(th, { desk: e }),
+			F(dc, { desk: e }),
+			F("ul", {
 				class: "offers",
-				"aria-label": K("offer.title"),
-				children: o.map((t, n) => H(so, {
+				"aria-label": G("offer.title"),
+				children: o.map((t, n) => F(so, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			H("div", {
+			F("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					$.map((t) => (t === "waiting" || r[t].length > 0) && H(nh, {
+					om.map((t) => (t === "waiting" || r[t].length > 0) && F(nh, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					H(cl, { desk: e }),
-					H(im, { desk: e })
+					F(sl, { desk: e }),
+					F(rm, { desk: e })
 				]
 			})
 		]
 	});
 }
 function th({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => K("sheet.overdue", { name: U(q(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => K("workbin.wrote", { name: U(q(e)) }))];
-	return H("p", {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => G("sheet.overdue", { name: N(K(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => G("workbin.wrote", { name: N(K(e)) }))];
+	return F("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
@@ -3294,21 +3294,21 @@ function th({ desk: e }) {
 }
 function nh({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return H("section", {
+	return F("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [H("h2", { children: [
-			H("b", {
+		children: [F("h2", { children: [
+			F("b", {
 				id: i,
-				children: K(`list.${e}`)
+				children: G(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && H("span", { children: K(_m[e]) })
-		] }), H("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && F("span", { children: G(_m[e]) })
+		] }), F("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? H(mm, {
+			return i ? F(mm, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -3318,12 +3318,12 @@ function nh({ part: e, order: t, desk: n, onOpen: r }) {
 	});
 }
 function rh(e) {
-	let t = V(!1), n = k(e.order.peek()), r = k(void 0), { value: i } = e.order;
+	let t = P(!1), n = h(e.order.peek()), r = h(void 0), { value: i } = e.order;
 	n.current = t.value ? fm(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return A(() => a, []), {
+	return U(() => a, []), {
 		order: n.current,
 		onPointer: () => {
 			clearTimeout(r.current), r.current = setTimeout(a, gm), t.value = !0;
@@ -3334,74 +3334,74 @@ function rh(e) {
 // src/desk/list/Status.tsx
 var ih = 2, ah = ({ frame: e }) => e.op === "send" || e.op === "note";
 function oh({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${U(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ah).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ih);
-	return H(W, { children: [
-		t && H("span", { children: [
-			H("b", { children: n }),
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${N(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ah).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ih);
+	return F(i, { children: [
+		t && F("span", { children: [
+			F("b", { children: n }),
 			" ",
-			K(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			G(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		r && H("span", {
+		r && F("span", {
 			class: "cut",
-			children: K("status.external", { names: r })
+			children: G("status.external", { names: r })
 		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => H("span", { children: [
-			E(e),
+		o.map(({ queue: e, waiting: t, longest_since: n }) => F("span", { children: [
+			k(e),
 			":",
 			" ",
-			t ? K("status.line", {
+			t ? G("status.line", {
 				count: t,
-				time: n ? F(c(n)) : ""
-			}) : K("status.nobody")
+				time: n ? L(c(n)) : ""
+			}) : G("status.nobody")
 		] }, e)),
-		!hn.value && H(W, { children: [i > 0 && H("span", { children: K("status.unsent", { count: i }) }), H("button", {
+		!mn.value && F(i, { children: [a > 0 && F("span", { children: G("status.unsent", { count: a }) }), F("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: K("status.try")
+			children: G("status.try")
 		})] }),
-		ds.value && Q.value !== "off" && H("span", {
+		ds.value && $.value !== "off" && F("span", {
 			class: "mute",
-			children: K("status.mute")
+			children: G("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
 function sh({ desk: e, entry: t }) {
-	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = q(i), u = s ? K("workbin.wrote", { name: U(l) }) : K("done.parked", { due: B(o) });
-	return H("section", {
+	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = K(i), u = s ? G("workbin.wrote", { name: N(l) }) : G("done.parked", { due: H(o) });
+	return F("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": K("sheet.title", { name: l }),
+		"aria-label": G("sheet.title", { name: l }),
 		children: [
-			H("header", { children: [
-				H("h2", {
+			F("header", { children: [
+				F("h2", {
 					class: "cut",
 					dir: "auto",
 					children: l
 				}),
-				H(G, { channel: c.channel }),
-				H("span", {
+				F(W, { channel: c.channel }),
+				F("span", {
 					class: "soft cut grow",
-					children: h(a)
+					children: C(a)
 				})
 			] }),
-			H(gu, { session: r }, c.last_activity),
-			H("div", {
+			F(hu, { session: r }, c.last_activity),
+			F("div", {
 				class: "done row",
 				children: [
-					H("span", {
+					F("span", {
 						class: "grow",
-						children: n ? u : K("workbin.gone")
+						children: n ? u : G("workbin.gone")
 					}),
-					n && H(L, {
+					n && F(B, {
 						primary: !0,
 						disabled: e.pulling.value.has(r),
 						onClick: () => void e.pull(r),
-						children: K("workbin.resume")
+						children: G("workbin.resume")
 					}),
-					H(L, {
+					F(B, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: K("done.close")
+						children: G("done.close")
 					})
 				]
 			})
@@ -3410,69 +3410,69 @@ function sh({ desk: e, entry: t }) {
 }
 // src/desk/sheet/Empty.tsx
 function ch({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? sl(e)[0], [r] = e.offers.value;
-	return r ? H("section", {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? ol(e)[0], [r] = e.offers.value;
+	return r ? F("section", {
 		class: "sheet wide",
-		"aria-label": K("empty.title"),
-		children: H("div", {
+		"aria-label": G("empty.title"),
+		children: F("div", {
 			class: "empty",
 			children: [
-				H(lh, {}),
-				H("h2", { children: oo(r, "title.offer") }),
-				H("p", { children: K("empty.offer", { key: Y("accept") }) })
+				F(lh, {}),
+				F("h2", { children: Y(r, "title.offer") }),
+				F("p", { children: G("empty.offer", { key: J("accept") }) })
 			]
 		})
-	}) : H("section", {
+	}) : F("section", {
 		class: "sheet wide",
-		"aria-label": K("empty.title"),
-		children: H("div", {
+		"aria-label": G("empty.title"),
+		children: F("div", {
 			class: "empty",
 			children: [
-				H(lh, {}),
-				H("h2", { children: K(n ? "empty.some" : "empty.nobody") }),
-				H("p", { children: K(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && H(L, {
+				F(lh, {}),
+				F("h2", { children: G(n ? "empty.some" : "empty.nobody") }),
+				F("p", { children: G(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && F(B, {
 					primary: !0,
 					onClick: () => {
-						ac(), e.go("ready");
+						ic(), e.go("ready");
 					},
-					children: K("own.go")
+					children: G("own.go")
 				})
 			]
 		})
 	});
 }
-var lh = () => H("svg", {
+var lh = () => F("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		H("path", {
+		F("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		H("path", {
+		F("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		H("path", {
+		F("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		H("path", {
+		F("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		H("path", {
+		F("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 }), uh = 10, dh = 3e4, fh = [200, 2e3], ph = class {
 	constructor() {
-		P(this, "resource", new fn(() => this.read())), P(this, "listings", O(() => this.resource.data.value ?? [])), P(this, "unread", O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), P(this, "colleague", t("")), P(this, "pages", new Map()), P(this, "timers", []), P(this, "poll", void 0);
+		j(this, "resource", new fn(() => this.read())), j(this, "listings", V(() => this.resource.data.value ?? [])), j(this, "unread", V(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), j(this, "colleague", R("")), j(this, "pages", new Map()), j(this, "timers", []), j(this, "poll", void 0);
 	}
 	start() {
 		this.poll = setInterval(() => document.hidden || void this.resource.load(), dh);
@@ -3496,15 +3496,15 @@ var lh = () => H("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!z.peek()?.services.some((e) => e.async)) return [];
-		i.value = (await ce("GET /v1/workbins", {})).workbins;
-		let e = i.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!r.peek()?.services.some((e) => e.async)) return [];
+		ce.value = (await b("GET /v1/workbins", {})).workbins;
+		let e = ce.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await ce("GET /v1/workbins/{workbin}", {
+			let e = await b("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
@@ -3522,29 +3522,29 @@ var lh = () => H("svg", {
 };
 // src/desk/state/board.ts
 async function mh(e) {
-	await ht() && e.send({
+	await ee() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
 var hh = class {
-	constructor(e, n, r) {
-		P(this, "session", void 0), P(this, "model", void 0), P(this, "facts", void 0), P(this, "unread", void 0), P(this, "to", t("all")), P(this, "fresh", t(void 0)), P(this, "past", t(null)), P(this, "dialog", t(null)), P(this, "store", void 0), P(this, "seen", t(0)), P(this, "next", lo), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
+	constructor(e, t, r) {
+		j(this, "session", void 0), j(this, "model", void 0), j(this, "facts", void 0), j(this, "unread", void 0), j(this, "to", R("all")), j(this, "fresh", R(void 0)), j(this, "past", R(null)), j(this, "dialog", R(null)), j(this, "store", void 0), j(this, "seen", R(0)), j(this, "next", lo), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: r,
 			onEvent: (e) => {
-				this.next = fo(this.next, e, n.agent);
+				this.next = fo(this.next, e, t.agent);
 			}
-		}), this.facts = O(() => this.model.events.value.length ? this.next : lo), R(() => {
+		}), this.facts = V(() => this.model.events.value.length ? this.next : lo), n(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = O(() => this.news().length);
+		}), this.unread = V(() => this.news().length);
 	}
 	draft(e) {
-		return pi(this.store, `session.${this.session}.draft.${e}`);
+		return mi(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3567,7 +3567,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return X(e) && ne(e.service)?.async === !0;
+		return X(e) && g(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -3577,11 +3577,11 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = R(() => {
+		let t = this.lastShown, r = n(() => {
 			this.model.outbox.value;
-			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
-			!a && (i || r.length > 0) || queueMicrotask(() => {
-				n(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: t });
+			let n = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || n.some(({ error: e }) => e);
+			!a && (i || n.length > 0) || queueMicrotask(() => {
+				r(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: t });
 			});
 		});
 	}
@@ -3606,21 +3606,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || ut(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || dt(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
 }, gh = 2e3, _h = class {
 	constructor() {
-		P(this, "all", t([])), P(this, "told", new Set());
+		j(this, "all", R([])), j(this, "told", new Set());
 	}
-	add(e) {
-		this.told.add(e.reservation);
-		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
-			...e,
-			heard: t?.heard ?? re.now()
+	add(t) {
+		this.told.add(t.reservation);
+		let n = this.all.value.find(({ reservation: e }) => e === t.reservation), r = [...this.without(t.reservation), {
+			...t,
+			heard: n?.heard ?? e.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - re.now() + gh);
+		this.all.value = r.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(t.reservation), Date.parse(t.deadline) - e.now() + gh);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3648,8 +3648,8 @@ function ng(e, t) {
 }
 // src/desk/state/desk.ts
 var rg = 10, ig = 3e3, ag = 300, og = class {
-	constructor(e, n = null) {
-		P(this, "agent", void 0), P(this, "socket", void 0), P(this, "store", void 0), P(this, "conversations", t(new Map())), P(this, "own", t(null)), P(this, "wanted", t(null)), P(this, "board", t(null)), P(this, "trouble", t("")), P(this, "tab", void 0), P(this, "chosen", t(null)), P(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), P(this, "order", void 0), P(this, "offered", new _h()), P(this, "offers", this.offered.all), P(this, "workbins", new ph()), P(this, "preview", t(null)), P(this, "newMessage", t(null)), P(this, "pulling", t(new Set())), P(this, "since", Date.now()), P(this, "reading", void 0), P(this, "ends", []), P(this, "only", void 0), P(this, "wantsToWrite", !1), this.only = n, this.agent = e.agent, this.store = new x("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new x("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = n ?? this.tab.get("chosen"), this.socket = new pe(e, {
+	constructor(e, t = null) {
+		j(this, "agent", void 0), j(this, "socket", void 0), j(this, "store", void 0), j(this, "conversations", R(new Map())), j(this, "own", R(null)), j(this, "wanted", R(null)), j(this, "board", R(null)), j(this, "trouble", R("")), j(this, "tab", void 0), j(this, "chosen", R(null)), j(this, "current", V(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), j(this, "order", void 0), j(this, "offered", new _h()), j(this, "offers", this.offered.all), j(this, "workbins", new ph()), j(this, "preview", R(null)), j(this, "newMessage", R(null)), j(this, "pulling", R(new Set())), j(this, "since", Date.now()), j(this, "reading", void 0), j(this, "ends", []), j(this, "only", void 0), j(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new de("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new de("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new me(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3658,12 +3658,12 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(R(() => this.tab.set("chosen", this.chosen.value)), R(() => this.keepFinished(this.order.value.finished)), R(() => this.read()), R(() => {
-			os.value && d(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(n(() => this.tab.set("chosen", this.chosen.value)), n(() => this.keepFinished(this.order.value.finished)), n(() => this.read()), n(() => {
+			os.value && l(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ht()))), ng(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ee()))), ng(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3671,7 +3671,7 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return re.now();
+		return e.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > ig;
@@ -3679,12 +3679,12 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		l(() => {
+		ie(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		l(() => {
+		ie(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3696,12 +3696,12 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await _("POST /v1/sessions/{session}/pull", {
+				await w("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: cn() }
+					body: { id: tn() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = er(e);
+				this.trouble.value = nr(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3711,7 +3711,7 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = $.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = om.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3733,22 +3733,22 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: cn(),
+			id: tn(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await _("POST /v1/agents/me/state", { body: n });
+			await w("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof ue && (this.trouble.value = ie(e.details));
+			e instanceof ue && (this.trouble.value = M(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), l(() => {
+		t.delete(e), ie(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3767,10 +3767,10 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = R(() => {
-			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
-			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = ie(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+		let r = n(() => {
+			let n = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
+			(t.events.value.length !== 0 || n) && queueMicrotask(() => {
+				r(), n && (this.trouble.value = M(n.refusal ?? {}), t.withdraw(n), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
@@ -3801,59 +3801,59 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	}
 };
 function sg({ desk: e }) {
-	let t = V(null), n = V(!1), r = V(null), i = V(!1), a = V(!0), { value: o } = e.current, { value: s } = e.preview, c = I(() => ({
-		showCommands: () => t.value = t.value ? null : lf(e, c),
+	let t = P(null), n = P(!1), r = P(null), i = P(!1), a = P(!0), { value: o } = e.current, { value: s } = e.preview, c = O(() => ({
+		showCommands: () => t.value = t.value ? null : cf(e, c),
 		showKeys: () => n.value = !0,
 		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), l = T((t) => {
+	}), [e]), l = ne((t) => {
 		e.choose(t), a.value = !1;
 	}, [e]);
-	return A(() => {
+	return U(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : io(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), pf(r, e, c) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ao(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), ff(r, e, c) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), A(() => {
+	}, [e]), U(() => {
 		i.value = !1, a.value = o === null && s === null;
-	}, [o, s]), H(tt, {
+	}, [o, s]), F(tt, {
 		page: "",
 		socket: e.socket,
-		status: H(oh, { desk: e }),
+		status: F(oh, { desk: e }),
 		onKeys: c.showKeys,
 		class: "desk",
 		children: [
-			H("main", {
+			F("main", {
 				class: a.value ? "shows-list" : "",
 				children: [
-					H(eh, {
+					F(eh, {
 						desk: e,
 						onCommands: c.showCommands,
 						onOpen: l
 					}),
-					o ? H("div", {
+					o ? F("div", {
 						class: "panel",
 						"data-phase": o.facts.value.phase,
 						"data-session": o.session,
-						children: [H(ef, {
+						children: [F(_d, {
 							desk: e,
 							one: o,
 							onList: () => a.value = !0,
 							onPerson: () => c.showPerson()
-						}), H(em, {
+						}), F(_p, {
 							desk: e,
 							one: o,
 							isOpen: i.value,
 							onClose: () => i.value = !1
 						})]
-					}, o.session) : s ? H(sh, {
+					}, o.session) : s ? F(sh, {
 						desk: e,
 						entry: s
-					}, s.session) : H(ch, { desk: e }),
-					H(ap, { desk: e })
+					}, s.session) : F(ch, { desk: e }),
+					F(ip, { desk: e })
 				]
 			}),
-			t.value && H(rp, {
+			t.value && F(np, {
 				all: t.value,
 				customer: o?.facts.value.nick ?? "",
 				onContact: (e) => {
@@ -3861,13 +3861,13 @@ function sg({ desk: e }) {
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && H(di, {
+			r.value && F(fi, {
 				summary: r.value,
 				conversation: o && e.isActive(o.session) ? {
 					session: o.session,
-					name: q(o.facts.value.nick)
+					name: K(o.facts.value.nick)
 				} : void 0,
-				actions: H(sr, {
+				actions: F(cr, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3876,31 +3876,31 @@ function sg({ desk: e }) {
 						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${gt("history")}?session=${e}`),
+				onOpen: ({ session: e }) => window.open(`${ht("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
-			H(ip, { desk: e }),
-			n.value && H(_f, { onClose: () => n.value = !1 })
+			F(rp, { desk: e }),
+			n.value && F(gf, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
 var cg = document.getElementById("page");
-await o(navigator.languages, me), cg && r(H(
+await hn(navigator.languages, an), cg && se(F(
 	// src/desk/Page.tsx
 	function() {
-		let e = N.value?.agent, { value: t } = nm, n = I(() => N.value ? new og(N.value, t) : null, [e, t]);
-		return A(() => {
+		let e = v.value?.agent, { value: t } = tm, n = O(() => v.value ? new og(v.value, t) : null, [e, t]);
+		return U(() => {
 			if (!n) return;
 			n.start();
-			let e = t ? void 0 : oc(n);
+			let e = t ? void 0 : ac(n);
 			return () => {
 				e?.(), n.stop();
 			};
-		}, [n]), n ? t ? H(rm, {
+		}, [n]), n ? t ? F(nm, {
 			desk: n,
 			session: t
-		}, t) : H(sg, { desk: n }, e) : H(en, {});
+		}, t) : F(sg, { desk: n }, e) : F(rn, {});
 	},
 	{}
 ), cg);

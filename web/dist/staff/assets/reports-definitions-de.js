@@ -33,7 +33,7 @@ var e = {
 	capacity_utilization: "Belegte Kapazität ÷ Kapazität, über die beschäftigte und die verfügbare Zeit.",
 	bot_conversations: "Beendete Gespräche, in denen der Kunde einem Bot geschrieben hat.",
 	bot_contained: "Bot-Gespräche, die keinen Agenten brauchten und nie auf einen warteten.",
-	bot_handovers: "Bot-Gespräche, die an einen Agenten oder in eine Warteschlange gingen.",
+	bot_handovers: "Bot-Gespräche, die an einen Agenten oder in eine Warteschlange gingen oder die der Bot aufgab.",
 	bot_containment: "Vom Bot erledigte Gespräche ÷ Bot-Gespräche.",
 	bot_messages: "Nachrichten, die Bots gesendet haben.",
 	customer_messages: "Nachrichten, die Kunden gesendet haben.",

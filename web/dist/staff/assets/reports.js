@@ -1,4 +1,4 @@
-import { Bn as e, Cn as t, Fn as n, Ft as r, G as i, In as a, Jt as o, K as s, Ln as c, Mt as l, Ot as u, Pn as d, Qt as f, Rn as p, Rt as m, S as h, Sn as g, Tt as _, Ut as v, Vt as ee, Wt as y, Yt as b, Zt as x, a as S, an as C, b as w, bn as T, c as te, dn as ne, en as re, f as ie, i as E, in as ae, jn as oe, jt as se, k as ce, kt as le, l as ue, n as de, o as et, r as D, rn as tt, t as nt, tt as rt, wn as it, wt as O, x as at, xt as ot, yn as st, zn as k } from "./shared.js";
+import { $t as e, At as t, Bn as n, Cn as r, Et as i, Fn as a, G as o, Gt as s, Ht as c, In as l, It as u, K as d, Ln as f, Mn as p, Mt as m, Nt as h, Ot as g, Qt as _, Rn as v, S as y, St as b, Tn as x, Tt as S, Vn as C, Wt as w, Xt as T, Yt as E, a as D, an as ee, b as te, bn as ne, c as re, f as ie, fn as ae, i as O, in as k, k as oe, kt as se, l as ce, n as le, nt as ue, o as de, on as et, r as A, t as tt, tn as nt, wn as rt, x as it, xn as at, zn as ot, zt as st } from "./shared.js";
 // src/reports/i18n/en.ts
 var ct = {
 	title: "Reports",
@@ -58,6 +58,8 @@ var ct = {
 	"all.tag": "All tags",
 	"all.missed_deadline": "All deadlines",
 	"name.web": "Web chat",
+	"name.sms": "SMS",
+	"name.whatsapp": "WhatsApp",
 	"name.none": "None",
 	"name.other": "Other",
 	"name.first": "First reply",
@@ -114,6 +116,7 @@ var ct = {
 	"table.satisfaction": "Satisfaction in detail",
 	"table.tags": "Closed conversations",
 	"table.overlap": "A conversation counts in every row that applies, so rows can add up to more than the total.",
+	"table.tagged": "Tagged conversations",
 	"table.noTime": "Agent time belongs to no service, queue or channel. Clear those filters to see it.",
 	download: "Download",
 	"download.report": "This report",
@@ -191,149 +194,150 @@ var ct = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, A = T(ct, { de: () => st(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = T(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => st(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = new Map();
-function tn(e, t) {
-	let n = `${g.value} ${JSON.stringify(t)}`;
-	return en.has(n) || en.set(n, new e(g.value, t)), en.get(n);
+}, j = at(ct, { de: () => ne(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = at(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => ne(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
+function nn(e, t) {
+	let n = `${r.value} ${JSON.stringify(t)}`;
+	return tn.has(n) || tn.set(n, new e(r.value, t)), tn.get(n);
 }
-var j = (e, t, n = {}) => tn(Intl.NumberFormat, {
+var M = (e, t, n = {}) => nn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
 	maximumFractionDigits: t,
 	...n
 }).format(e);
-function M(e, t) {
-	return e === null ? "–" : t === "duration" ? ne(Math.round(e / 1e3)) : t === "ratio" ? j(e, 1, { style: "percent" }) : j(e, t === "count" ? 0 : 2);
-}
 function N(e, t) {
-	return t === "ratio" ? j(e, 0, { style: "percent" }) : t === "duration" ? M(e, t) : j(e, 0, e < 1e4 ? {} : { notation: "compact" });
+	return e === null ? "–" : t === "duration" ? ae(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
 }
-function nn(e, t, n) {
+var rn = (e) => N(e, "duration").padStart(7, "0:00:00");
+function P(e, t) {
+	return t === "ratio" ? M(e, 0, { style: "percent" }) : t === "duration" && e >= en ? `${M(e / en, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? N(e, t) : M(e, 0, e < 1e4 ? {} : { notation: "compact" });
+}
+function an(e, t, n) {
 	if (e === null || t === null) return null;
 	let r = n === "count" || n === "duration", i = e - t;
 	if (r && t === 0 && i !== 0) return null;
-	let a = (e) => r ? M(e && e / t, "ratio") : n === "ratio" ? j(e * 100, 1) : j(e, 2), o = a(Math.abs(i));
+	let a = (e) => r ? N(e && e / t, "ratio") : n === "ratio" ? M(e * 100, 1) : M(e, 2), o = a(Math.abs(i));
 	return {
-		direction: o === a(0) ? "same" : i > 0 ? "up" : "down",
+		direction: o === a(0) || N(e, n) === N(t, n) ? "same" : i > 0 ? "up" : "down",
 		amount: o,
 		isPoints: n === "ratio"
 	};
 }
-var P = (e, t) => tn(Intl.DateTimeFormat, {
+var F = (e, t) => nn(Intl.DateTimeFormat, {
 	timeZone: e,
 	...t
-}), F = {
+}), I = {
 	day: "numeric",
 	month: "short"
-}, I = {
+}, L = {
 	hour: "2-digit",
 	minute: "2-digit",
 	hourCycle: "h23"
 };
-function rn({ from: e, to: t }, n) {
-	return (e.includes("T") ? P(n, {
-		...F,
-		...I
-	}) : P("UTC", {
-		...F,
+function on({ from: e, to: t }, n) {
+	return (e.includes("T") ? F(n, {
+		...I,
+		...L
+	}) : F("UTC", {
+		...I,
 		year: "numeric"
 	})).formatRange(new Date(e), new Date(t));
 }
-var an = (e, t) => P(t, {
-	...F,
-	...I
+var sn = (e, t) => F(t, {
+	...I,
+	...L
 }).format(e);
-function on(e, t, n, r) {
-	if (n === "month") return P(r, {
+function cn(e, t, n, r) {
+	if (n === "month") return F(r, {
 		month: "long",
 		year: "numeric"
 	}).format(e);
-	if (n === "week") return P(r, F).formatRange(e, t - 1);
+	if (n === "week") return F(r, I).formatRange(e, t - 1);
 	let i = n === "day" ? {} : {
-		...I,
+		...L,
 		timeZoneName: "shortOffset"
 	};
-	return P(r, {
+	return F(r, {
 		weekday: "short",
-		...F,
+		...I,
 		...i
 	}).format(e);
 }
-function sn(e, t, n, r) {
-	if (t === "month") return P(n, {
+function ln(e, t, n, r) {
+	if (t === "month") return F(n, {
 		month: "short",
 		year: "numeric"
 	}).format(e);
-	let i = t === "hour" || t === "15m" ? P(n, I).format(e) : "";
-	return i && (r || i !== "00:00") ? i : P(n, F).format(e);
+	let i = t === "hour" || t === "15m" ? F(n, L).format(e) : "";
+	return i && (r || i !== "00:00") ? i : F(n, I).format(e);
 }
-var cn = (e) => P("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e));
+var un = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e));
 // src/reports/names.ts
-function ln(e) {
+function dn(e) {
 	let t = `name.${e}`;
-	return lt(t) ? A(t) : tt(e);
+	return lt(t) ? j(t) : k(e);
 }
-var un = [
+var er = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], dn = (e) => un.includes(e) ? ln(e) : tt(e), er = {
-	unit: (e) => tt(e, le.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: r,
-	queue: l,
-	channel: (e) => e === "web" ? ln(e) : u(e),
-	agent: _,
-	bot: (e) => tt(e, _(e)),
-	tag: m,
-	missed_deadline: ln
-}, tr = (e, t) => er[e](t);
-function nr(e, t) {
-	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = le.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
+], tr = (e) => er.includes(e) ? dn(e) : k(e), nr = {
+	unit: (e) => k(e, t.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: u,
+	queue: h,
+	channel: (e) => g(e) ? se(e) : dn(e),
+	agent: i,
+	bot: (e) => k(e, i(e)),
+	tag: st,
+	missed_deadline: dn
+}, rr = (e, t) => nr[e](t);
+function ir(e, n) {
+	let { units: r = [], services: i = [], queues: a = [], channels: o = [], agents: s = [], tags: c = [] } = t.value ?? {}, l = (e) => !n || ("unit" in e ? e.unit === n : e.units.includes(n));
 	return {
-		unit: () => n.map((e) => e.unit),
-		service: () => r.filter(c).map((e) => e.service),
-		queue: () => i.filter(c).map((e) => e.queue),
-		channel: () => ["web", ...a.map((e) => e.channel)],
-		agent: () => o.filter(c).map((e) => e.agent),
+		unit: () => r.map((e) => e.unit),
+		service: () => i.filter(l).map((e) => e.service),
+		queue: () => a.filter(l).map((e) => e.queue),
+		channel: () => ["web", ...o.map((e) => e.channel)],
+		agent: () => s.filter(l).map((e) => e.agent),
 		bot: () => [],
-		tag: () => s.filter(c).map((e) => e.tag),
+		tag: () => c.filter(l).map((e) => e.tag),
 		missed_deadline: () => []
 	}[e]();
 }
 // src/reports/parts/Defined.tsx
-var rr = 8;
-function L({ definition: e, onClick: t, children: n }) {
-	let r = a(), i = d(null), o = d(null), [s, l] = c(!1), u = () => l(!0), f = () => l(!1);
-	return p(() => {
-		let e = o.current;
-		if (!s || !e) return;
+var ar = 8;
+function or({ definition: e, onClick: t, children: r }) {
+	let i = f(), o = a(null), s = a(null), [c, l] = v(!1), u = () => l(!0), d = () => l(!1);
+	return ot(() => {
+		let e = s.current;
+		if (!c || !e) return;
 		let t = () => {
-			let { left: t = 0, top: n = 0, bottom: r = 0 } = i.current?.getBoundingClientRect() ?? {}, a = n - e.offsetHeight > rr;
-			e.style.left = `${Math.max(rr, Math.min(t, innerWidth - e.offsetWidth - rr))}px`, e.style.top = `${a ? n - e.offsetHeight : r}px`;
+			let { left: t = 0, top: n = 0, bottom: r = 0 } = o.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > ar;
+			e.style.left = `${Math.max(ar, Math.min(t, innerWidth - e.offsetWidth - ar))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
 		let n = new AbortController();
-		return addEventListener("keydown", ({ key: e }) => e === "Escape" && f(), { signal: n.signal }), addEventListener("scroll", t, {
+		return addEventListener("keydown", ({ key: e }) => e === "Escape" && d(), { signal: n.signal }), addEventListener("scroll", t, {
 			signal: n.signal,
 			capture: !0
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [s, e]), !e && !t ? O(k, { children: n }) : O("span", {
+	}, [c, e]), !e && !t ? S(n, { children: r }) : S("span", {
 		onPointerEnter: u,
-		onPointerLeave: f,
-		children: [O("button", {
-			ref: i,
+		onPointerLeave: d,
+		children: [S("button", {
+			ref: o,
 			type: "button",
 			class: `term ${t ? "sorts" : ""}`,
-			"aria-describedby": e && r,
+			"aria-describedby": e && i,
 			onFocus: u,
-			onBlur: f,
+			onBlur: d,
 			onClick: t ?? u,
-			children: n
-		}), e && O("span", {
-			ref: o,
-			id: r,
+			children: r
+		}), e && S("span", {
+			ref: s,
+			id: i,
 			role: "tooltip",
 			popover: "manual",
 			children: e
@@ -341,30 +345,30 @@ function L({ definition: e, onClick: t, children: n }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function ir({ title: e, definition: t, note: n, controls: r, half: i, children: o }) {
-	let s = a();
-	return O("section", {
+function sr({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
+	let o = f();
+	return S("section", {
 		class: `report-card ${i ? "half" : ""}`,
-		"aria-labelledby": s,
-		children: [O("header", { children: [
-			O("h2", {
-				id: s,
-				children: O(L, {
+		"aria-labelledby": o,
+		children: [S("header", { children: [
+			S("h2", {
+				id: o,
+				children: S(or, {
 					definition: t,
 					children: e
 				})
 			}),
-			O("p", {
+			S("p", {
 				class: "grow soft small-text",
 				children: n
 			}),
 			r
-		] }), o]
+		] }), a]
 	});
 }
 // src/reports/logic/table.ts
-var ar = "name";
-function or(e, t, n) {
+var cr = "name";
+function lr(e, t, n) {
 	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
 	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
 		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
@@ -372,92 +376,92 @@ function or(e, t, n) {
 	});
 }
 // src/reports/parts/Table.tsx
-var sr = 100;
-function cr({ cell: { text: e, href: t, heat: n } }) {
-	return O(t ? "a" : "span", {
+var ur = 100;
+function dr({ cell: { text: e, href: t, heat: n } }) {
+	return S(t ? "a" : "span", {
 		class: `value ${n ?? ""}`,
 		href: t,
 		children: [
-			n && O(ot, { size: "small" }),
+			n && S(b, { size: "small" }),
 			e,
-			n && O("span", {
+			n && S("span", {
 				class: "unseen",
-				children: [", ", A("target.missed")]
+				children: [", ", j("target.missed")]
 			})
 		]
 	});
 }
-function lr({ label: e, name: t, columns: n, rows: r, total: a, sort: o, bars: s }) {
-	let [l, u] = c(sr), d = o ? or(r, n, o.order) : r, f = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), p = (e) => e.map((e, t) => O("td", {
+function ei({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: s }) {
+	let [c, l] = v(ur), u = a ? lr(r, n, a.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => S("td", {
 		"data-metric": n[t]?.key,
-		children: O(cr, { cell: e })
-	}, t)), m = ({ key: e, title: t, definition: n }) => {
-		let r = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
-		return O("th", {
+		children: S(dr, { cell: e })
+	}, t)), p = ({ key: e, title: t, definition: n }) => {
+		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
+		return S("th", {
 			scope: "col",
 			"aria-sort": r,
-			children: O(L, {
+			children: S(or, {
 				definition: n,
-				onClick: o && (() => o.onOrder(function(e, t) {
+				onClick: a && (() => a.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(o.order, e))),
-				children: [t, r && O(i, { size: "small" })]
+				}(a.order, e))),
+				children: [t, r && S(o, { size: "small" })]
 			})
 		}, e);
 	};
-	return O("div", {
+	return S("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [O("table", {
+		children: [S("table", {
 			class: s ? "with-bars" : "",
 			children: [
-				O("thead", { children: O("tr", { children: [
-					m({
-						key: ar,
+				S("thead", { children: S("tr", { children: [
+					p({
+						key: cr,
 						title: t
 					}),
-					s && O("td", {}),
-					n.map(m)
+					s && S("td", {}),
+					n.map(p)
 				] }) }),
-				O("tbody", { children: d.slice(0, l).map((e) => O("tr", {
+				S("tbody", { children: u.slice(0, c).map((e) => S("tr", {
 					"data-id": e.key,
 					children: [
-						O("th", {
+						S("th", {
 							scope: "row",
-							children: O("bdi", { children: e.href ? O("a", {
+							children: S("bdi", { children: e.href ? S("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						s && O("td", {
+						s && S("td", {
 							class: "bar",
-							children: O("span", { style: { width: `${(e.cells[0]?.value ?? 0) / f * 100}%` } })
+							children: S("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
 						}),
-						p(e.cells)
+						f(e.cells)
 					]
 				}, e.key)) }),
-				a && O("tfoot", { children: O("tr", { children: [
-					O("th", {
+				i && S("tfoot", { children: S("tr", { children: [
+					S("th", {
 						scope: "row",
-						children: A("table.total")
+						children: j("table.total")
 					}),
-					s && O("td", {}),
-					p(a)
+					s && S("td", {}),
+					f(i)
 				] }) })
 			]
-		}), r.length > l && O(ce, {
+		}), r.length > c && S(oe, {
 			small: !0,
 			class: "more",
-			onClick: () => u(l + sr),
-			children: A("table.more", { count: r.length - l })
+			onClick: () => l(c + ur),
+			children: j("table.more", { count: r.length - c })
 		})]
 	});
 }
 // src/reports/tabs.ts
-var ur = [
+var ti = [
 	"unit",
 	"service",
 	"queue",
@@ -471,7 +475,7 @@ var ur = [
 	"service",
 	"queue",
 	"channel"
-], dr = {
+], ni = {
 	overview: {
 		filters: R,
 		groups: ["queue"],
@@ -494,8 +498,8 @@ var ur = [
 			title: "chart.volume",
 			bars: [
 				"answered",
-				"abandoned",
-				"timed_out"
+				"timed_out",
+				"abandoned"
 			],
 			more: ["offered"]
 		},
@@ -747,7 +751,6 @@ var ur = [
 			"missed_deadline"
 		],
 		groups: ["tag", "missed_deadline"],
-		tilesFromTable: !0,
 		activity: ["closed"],
 		tiles: [
 			"closed",
@@ -774,7 +777,7 @@ var ur = [
 		}],
 		breakdowns: ["dispositions"]
 	}
-}, z = dr, ei = (e) => e ? Object.keys(dr) : ["agents", "satisfaction"], B = [
+}, z = ni, ri = (e) => e ? Object.keys(ni) : ["agents", "satisfaction"], B = [
 	"5",
 	"10",
 	"15",
@@ -787,7 +790,7 @@ var ur = [
 	"180",
 	"300",
 	"600"
-], ti = [
+], ii = [
 	1,
 	2,
 	5,
@@ -805,8 +808,8 @@ var ur = [
 	10800,
 	21600,
 	43200
-], ni = 4;
-function ri(e) {
+], ai = 4;
+function oi(e) {
 	let t = 10 ** Math.floor(Math.log10(e));
 	return t * ([
 		1,
@@ -814,7 +817,7 @@ function ri(e) {
 		5
 	].find((n) => n * t >= e) ?? 10);
 }
-function ii(e, t) {
+function si(e, t) {
 	if (t === "ratio" && (e > .6 || e === 0) && e <= 1) return [
 		0,
 		.25,
@@ -822,102 +825,102 @@ function ii(e, t) {
 		.75,
 		1
 	];
-	let n = Math.max(e / ni, {
+	let n = Math.max(e / ai, {
 		count: 1,
 		duration: 1e3,
 		ratio: .01
-	}[t]), r = t === "duration" && (ti.find((e) => e * 1e3 >= n) ?? ri(n / 864e5) * 86400), i = r ? r * 1e3 : ri(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
+	}[t]), r = t === "duration" && (ii.find((e) => e * 1e3 >= n) ?? oi(n / 864e5) * 86400), i = r ? r * 1e3 : oi(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
 	return Array.from({ length: a + 1 }, (e, t) => Number((t * i).toPrecision(12)));
 }
-var ai = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, oi = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
+var ci = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, li = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
 // src/reports/charts/Chart.tsx
-function si({ axis: e, controls: t, ...n }) {
-	let { slots: r, series: i, title: a, target: o, kind: s } = n, [l, u] = c(!1), [d, f] = c(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${A("chart.provisional")})` : e, m = r[d], h = O(ce, {
+function ui({ axis: e, controls: t, ...n }) {
+	let { slots: r, series: i, title: a, target: o, kind: s } = n, [c, l] = v(!1), [u, d] = v(-1), f = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, p = r[u], m = S(oe, {
 		small: !0,
 		bare: !0,
-		icon: rt,
-		"aria-pressed": l,
-		onClick: () => u(!l),
-		children: A("chart.table")
-	}), g = () => r.map((e, t) => ({
+		icon: ue,
+		"aria-pressed": c,
+		onClick: () => l(!c),
+		children: j("chart.table")
+	}), h = () => r.map((e, t) => ({
 		key: String(t),
-		name: p(e),
+		name: f(e),
 		cells: i.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return O(ir, {
+	return S(sr, {
 		...n,
-		note: m ? p(m) : n.note,
-		controls: [t, h],
-		children: l ? O("div", {
+		note: p ? f(p) : n.note,
+		controls: [t, m],
+		children: c ? S("div", {
 			class: "chart",
-			children: O(lr, {
+			children: S(ei, {
 				label: a,
 				name: e,
 				columns: i,
-				rows: g()
+				rows: h()
 			})
-		}) : O("div", {
+		}) : S("div", {
 			class: "chart",
-			children: [O("ul", {
+			children: [S("ul", {
 				class: "legend",
-				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => O("li", {
+				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => S("li", {
 					class: `key-${r} ${i}`,
 					children: [
-						O(L, {
+						S(or, {
 							definition: n,
 							children: t
 						}),
 						" ",
-						O("b", { children: a[d]?.text })
+						S("b", { children: a[u]?.text })
 					]
-				}, e)), o != null && O("li", {
+				}, e)), o != null && S("li", {
 					class: "key-line target",
-					children: A("target.is", { target: N(o, s) })
+					children: j("target.is", { target: P(o, s) })
 				})]
-			}), O(di, {
+			}), S(na, {
 				...n,
-				label: A("chart.image", { title: a }),
-				onHover: f
+				label: j("chart.image", { title: a }),
+				onHover: d
 			})]
 		})
 	});
 }
-var ci = 184, V = {
+var di = 184, V = {
 	top: 8,
 	right: 12,
 	bottom: 22,
 	left: 44
-}, li = 44, ui = 12;
-function di(e) {
-	let { slots: t, series: r, kind: i, target: a, strides: o, labelWidth: s = 64, label: l, onHover: u } = e, f = d(null), [p, m] = c(600);
-	n(() => {
-		let e = new ResizeObserver(([e]) => e && m(e.contentRect.width));
-		return f.current && e.observe(f.current), () => e.disconnect();
+}, ea = 44, ta = 12;
+function na(e) {
+	let { slots: t, series: n, kind: r, target: i, strides: o, labelWidth: s = 64, label: c, onHover: u } = e, d = a(null), [f, p] = v(600);
+	l(() => {
+		let e = new ResizeObserver(([e]) => e && p(e.contentRect.width));
+		return d.current && e.observe(d.current), () => e.disconnect();
 	}, []);
-	let h = r.filter(({ mark: e }) => e === "bar"), g = r.filter(({ mark: e }) => e === "line"), _ = (e, t) => h.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), v = t.map((e, t) => Math.max(_(t, h.length), ...g.map(({ cells: e }) => e[t]?.value ?? 0))), ee = ii(Math.max(a ?? 0, ...v), i === "decimal" ? "count" : i), [y, b, x] = [
+	let m = n.filter(({ mark: e }) => e === "bar"), h = n.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = t.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), y = si(Math.max(i ?? 0, ..._), r === "decimal" ? "count" : r), [b, x, C] = [
 		V.left,
-		p - V.right,
-		ci - V.bottom
-	], S = Math.max(0, b - y) / t.length, C = Math.min(li, S * .72), w = (e) => y + (e + .5) * S, T = (e) => x - e / (ee.at(-1) ?? 1) * (x - V.top), te = function(e, t, n) {
+		f - V.right,
+		di - V.bottom
+	], w = Math.max(0, x - b) / t.length, T = Math.min(ea, w * .72), E = (e) => b + (e + .5) * w, D = (e) => C - e / (y.at(-1) ?? 1) * (C - V.top), ee = function(e, t, n) {
 		let r = Math.ceil(e / Math.max(1, t)), i = n.at(-1) ?? 1;
 		return n.find((e) => e >= r) ?? Math.ceil(r / i) * i;
-	}(t.length, Math.floor((b - y) / s), o), ne = ({ key: e, color: t, cells: n }, r, i) => {
-		let a = T(_(i, r + 1)), o = T(_(i, r)) - a;
-		return O(ea, {
+	}(t.length, Math.floor((x - b) / s), o), te = ({ key: e, color: t, cells: n }, r, i) => {
+		let a = D(g(i, r + 1)), o = D(g(i, r)) - a;
+		return S(ra, {
 			href: n[i]?.href,
-			children: O("rect", {
+			children: S("rect", {
 				class: t,
-				x: w(i) - C / 2,
+				x: E(i) - T / 2,
 				y: a,
-				width: C,
+				width: T,
 				height: o
 			})
 		}, e);
-	}, re = ({ key: e, color: n, cells: r }) => {
-		let i = r.map(({ value: e }, t) => e === null ? null : [w(t), T(e)]), a = (e) => S >= ui && n !== "previous" || !(i[e - 1] || i[e + 1]);
-		return O("g", {
+	}, ne = ({ key: e, color: n, cells: r }) => {
+		let i = r.map(({ value: e }, t) => e === null ? null : [E(t), D(e)]), a = (e) => w >= ta && n !== "previous" || !(i[e - 1] || i[e + 1]);
+		return S("g", {
 			class: `trace ${n}`,
-			children: [O("path", { d: oi(i) }), i.map((e, n) => e && a(n) && O("circle", {
+			children: [S("path", { d: li(i) }), i.map((e, n) => e && a(n) && S("circle", {
 				class: `${r[n]?.heat} ${t[n]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
@@ -925,132 +928,132 @@ function di(e) {
 			}, n))]
 		}, e);
 	};
-	return O("div", {
-		ref: f,
+	return S("div", {
+		ref: d,
 		class: "plot",
 		role: "img",
-		"aria-label": l,
+		"aria-label": c,
 		onPointerLeave: () => u(-1),
-		children: O("svg", {
-			width: p,
-			height: ci,
+		children: S("svg", {
+			width: f,
+			height: di,
 			"aria-hidden": "true",
 			children: [
-				ee.map((e) => O("g", {
+				y.map((e) => S("g", {
 					class: "grid",
-					children: [O("path", { d: `M${y} ${Math.round(T(e)) + .5}H${b}` }), O("text", {
-						x: y - 6,
-						y: T(e) + 4,
+					children: [S("path", { d: `M${b} ${Math.round(D(e)) + .5}H${x}` }), S("text", {
+						x: b - 6,
+						y: D(e) + 4,
 						"text-anchor": "end",
-						children: N(e, i)
+						children: P(e, r)
 					})]
 				}, e)),
-				t.map(({ tick: e, isProvisional: t }, n) => O("g", {
+				t.map(({ tick: e, isProvisional: t }, r) => S("g", {
 					class: `slot ${t ? "provisional" : ""}`,
-					onPointerEnter: () => u(n),
+					onPointerEnter: () => u(r),
 					children: [
-						O(ea, {
-							href: r[0]?.cells[n]?.href,
-							children: O("rect", {
+						S(ra, {
+							href: n[0]?.cells[r]?.href,
+							children: S("rect", {
 								class: "band",
-								x: w(n) - S / 2,
+								x: E(r) - w / 2,
 								y: V.top,
-								width: S,
-								height: x - V.top
+								width: w,
+								height: C - V.top
 							})
 						}),
-						h.map((e, t) => ne(e, t, n)),
-						n % te === 0 && O("text", {
-							x: w(n),
+						m.map((e, t) => te(e, t, r)),
+						r % ee === 0 && S("text", {
+							x: E(r),
 							y: 179,
 							"text-anchor": "middle",
 							children: e
 						})
 					]
-				}, n)),
-				a != null && O("g", {
+				}, r)),
+				i != null && S("g", {
 					class: "trace target",
-					children: O("path", { d: `M${y} ${T(a)}H${b}` })
+					children: S("path", { d: `M${b} ${D(i)}H${x}` })
 				}),
-				[...g].reverse().map(re)
+				[...h].reverse().map(ne)
 			]
 		})
 	});
 }
-function ea({ href: e, children: t }) {
-	return O("g", {
+function ra({ href: e, children: t }) {
+	return S("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
 		children: t
 	});
 }
 // src/reports/charts/Breakdown.tsx
-var ta = (e) => e.reduce((e, t) => e + t, 0);
-function na(e, t) {
+var ia = (e) => e.reduce((e, t) => e + t, 0);
+function aa(e, t) {
 	let n = t ? e / t : null;
 	return {
 		value: n,
-		text: M(n, "ratio")
+		text: N(n, "ratio")
 	};
 }
-function ra({ view: e, metric: t, half: n }) {
-	if (t === "wait_histogram") return O(ia, { view: e });
-	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = ta(a.map(([, e]) => e));
+function oa({ view: e, metric: t, half: n }) {
+	if (t === "wait_histogram") return S(sa, { view: e });
+	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = ia(a.map(([, e]) => e));
 	a.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
 	let s = a.map(([n, r]) => {
-		let i = dn(n);
+		let i = tr(n);
 		return {
 			key: n,
 			name: i,
-			cells: [e.part(t, n, i), na(r, o)]
+			cells: [e.part(t, n, i), aa(r, o)]
 		};
 	}), c = [{
 		key: t,
-		title: A(e.kind(t) === "duration" ? "table.duration" : "table.count")
+		title: j(e.kind(t) === "duration" ? "table.duration" : "table.count")
 	}, {
 		key: "share",
-		title: A("table.share")
+		title: j("table.share")
 	}];
-	return O(ir, {
+	return S(sr, {
 		title: r,
 		definition: i,
 		half: n,
-		children: s.length ? O(lr, {
+		children: s.length ? S(ei, {
 			label: r,
-			name: A(`part.${t}`),
+			name: j(`part.${t}`),
 			columns: c,
 			rows: s,
 			bars: !0
-		}) : O("p", { children: A("table.empty") })
+		}) : S("p", { children: j("table.empty") })
 	});
 }
-function ia({ view: e }) {
-	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => M(Number(e) * 1e3, "duration"), a = [...B, "longer"].map((t, n) => {
+function sa({ view: e }) {
+	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...B, "longer"].map((t, n) => {
 		let [r, a] = [B[n - 1], B[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
 		return {
 			name: l,
 			tick: c,
 			cell: e.part("wait_histogram", t, l)
 		};
-	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => na(ta(o.slice(0, t + 1)), ta(o)));
-	return O(si, {
+	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => aa(ia(o.slice(0, t + 1)), ia(o)));
+	return S(ui, {
 		half: !0,
 		title: n,
 		definition: r,
-		axis: A("part.wait_histogram"),
+		axis: j("part.wait_histogram"),
 		slots: a,
 		kind: "count",
 		strides: [1],
 		labelWidth: 37,
 		series: [{
 			key: t,
-			title: A("metric.answered"),
+			title: j("metric.answered"),
 			mark: "bar",
 			color: "first",
 			cells: a.map(({ cell: e }) => e)
 		}, {
 			key: "cumulative",
-			title: A("chart.cumulative"),
+			title: j("chart.cumulative"),
 			mark: "none",
 			color: "",
 			cells: s
@@ -1058,108 +1061,108 @@ function ia({ view: e }) {
 	});
 }
 // src/reports/logic/calendar.ts
-var aa = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), oa = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, sa = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
+var ca = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), la = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, ua = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
 function q(e, t = 0) {
 	let n = U(e);
 	return W(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
 }
-var ca = (e) => G(q(e, 1), -1), la = new Map();
-function ua(e) {
+var da = (e) => G(q(e, 1), -1), eo = new Map();
+function to(e) {
 	let t = "numeric", n = {
 		year: t,
 		month: t,
 		day: t,
 		hour: t,
 		minute: t
-	}, r = la.get(e) ?? new Intl.DateTimeFormat("en-US", {
+	}, r = eo.get(e) ?? new Intl.DateTimeFormat("en-US", {
 		timeZone: e,
 		hourCycle: "h23",
 		...n
 	});
-	return la.set(e, r), r;
+	return eo.set(e, r), r;
 }
-function da(e) {
+function no(e) {
 	try {
-		return ua(e), /^[a-z]/i.test(e);
+		return to(e), /^[a-z]/i.test(e);
 	} catch {
 		return !1;
 	}
 }
-function eo(e, t) {
-	let n = ua(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
+function ro(e, t) {
+	let n = to(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
 	return Date.UTC(r("year"), r("month") - 1, r("day"), r("hour"), r("minute"));
 }
-function to(e, t) {
-	let n = eo(e, t);
+function io(e, t) {
+	let n = ro(e, t);
 	return {
 		date: W(n),
-		minutes: n % H / aa
+		minutes: n % H / ca
 	};
 }
-function no(e, t, n) {
-	let r = +U(e) + t * aa, i = (e) => r - (eo(e, n) - e), a = i(r - H);
-	return [a, i(r + H)].find((e) => eo(e, n) === r) ?? a;
+function ao(e, t, n) {
+	let r = +U(e) + t * ca, i = (e) => r - (ro(e, n) - e), a = i(r - H);
+	return [a, i(r + H)].find((e) => ro(e, n) === r) ?? a;
 }
-var ro = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, io = 1100, J = (e) => (t) => ({
+var oo = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, so = 1100, J = (e) => (t) => ({
 	from: G(t, 1 - e),
 	to: t,
 	back: { days: e }
-}), ao = {
+}), co = {
 	today: J(1),
 	yesterday: (e) => J(1)(G(e, -1)),
 	"7d": J(7),
 	"30d": J(30),
 	"90d": J(90),
 	week: (e) => ({
-		from: sa(e),
+		from: ua(e),
 		to: e,
 		back: { days: 7 }
 	}),
-	last_week: (e) => J(7)(G(sa(e), -1)),
+	last_week: (e) => J(7)(G(ua(e), -1)),
 	month: (e) => ({
 		from: q(e),
 		to: e,
 		back: { months: 1 }
 	}),
-	last_month: (e) => co(q(e, -1), G(q(e), -1)),
+	last_month: (e) => es(q(e, -1), G(q(e), -1)),
 	year: (e) => ({
 		from: `${e.slice(0, 4)}-01-01`,
 		to: e,
 		back: { months: 12 }
 	})
-}, oo = Object.keys(ao), so = (e, t) => ao[e](t);
-function co(e, t) {
+}, lo = Object.keys(co), uo = (e, t) => co[e](t);
+function es(e, t) {
 	let n = K(e, t);
 	return {
 		from: e,
 		to: t,
-		back: e === q(e) && t === ca(t) ? { months: Math.round(n / 30.44) } : { days: n }
+		back: e === q(e) && t === da(t) ? { months: Math.round(n / 30.44) } : { days: n }
 	};
 }
-function lo(e, t) {
+function ts(e, t) {
 	return "days" in t ? G(e, -t.days) : G(q(e, -t.months), Number(e.slice(8)) - 1);
 }
-function uo({ from: e, to: t, back: n }, r, i) {
-	let { date: a, minutes: o } = to(r, i);
+function ns({ from: e, to: t, back: n }, r, i) {
+	let { date: a, minutes: o } = io(r, i);
 	if (a < e) return null;
 	let s = {
-		from: lo(e, n),
+		from: ts(e, n),
 		to: G(e, -1)
-	}, c = lo(a, n);
+	}, c = ts(a, n);
 	if (a > t || c > s.to) return s;
-	let l = no(c, Math.max(15, Math.round(o / 15) * 15), i);
+	let l = ao(c, Math.max(15, Math.round(o / 15) * 15), i);
 	return {
-		from: ro(no(s.from, 0, i)),
-		to: ro(l)
+		from: oo(ao(s.from, 0, i)),
+		to: oo(l)
 	};
 }
-var es = [
+var rs = [
 	"15m",
 	"hour",
 	"day",
 	"week",
 	"month"
-], ts = {
+], is = {
 	"15m": [
 		1,
 		0,
@@ -1178,69 +1181,69 @@ var es = [
 	week: [
 		8,
 		366,
-		io
+		so
 	],
 	month: [
 		32,
-		io,
-		io
+		so,
+		so
 	]
 };
-function ns({ from: e, to: t }) {
+function as({ from: e, to: t }) {
 	let n = K(e, t);
-	return es.filter((e) => n >= ts[e][0] && n <= ts[e][2]);
+	return rs.filter((e) => n >= is[e][0] && n <= is[e][2]);
 }
-var rs = ({ from: e, to: t }) => es.find((n) => K(e, t) <= ts[n][1]) ?? "month", is = 9e5, as = (e, t, n) => e <= n && t > n - is, Y = (e, t) => e.find((e) => e === t) ?? e[0], os = (e) => z[e].tiles.includes("service_level");
-function ss({ from: e, to: t }) {
-	return !oa(e) || !oa(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
+var os = ({ from: e, to: t }) => rs.find((n) => K(e, t) <= is[n][1]) ?? "month", ss = 9e5, cs = (e, t, n) => e <= n && t > n - ss, Y = (e, t) => e.find((e) => e === t) ?? e[0], ls = (e) => z[e].tiles.includes("service_level");
+function us({ from: e, to: t }) {
+	return !la(e) || !la(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
 }
-function cs(e, t) {
-	let n = Y(ei(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = to(t.now, da(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : Y(["7d", ...oo], e.range), c = {
+function ds(e, t) {
+	let n = Y(ri(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = io(t.now, no(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : Y(["7d", ...lo], e.range), c = {
 		from: a ?? i,
 		to: o,
 		back: { days: 1 }
-	}, l = a ? ss(c) : null, u = s === "custom" ? l ? c : co(c.from, o) : so(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
+	}, l = a ? us(c) : null, u = s === "custom" ? l ? c : es(c.from, o) : uo(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
 	return {
 		tab: n,
 		preset: s,
 		range: u,
 		zone: r,
-		step: Y([rs(u), ...ns(u)], e.step),
-		group: Y(z[n].groups, e.by),
+		step: Y([os(u), ...as(u)], e.step),
+		group: Y(t.isSupervisor ? z[n].groups : ["agent", ...z[n].groups], e.by),
 		time: Y(["clock", "business"], e.time),
-		threshold: os(n) ? Y(["", ...B], e.service_level) : "",
+		threshold: ls(n) ? Y(["", ...B], e.service_level) : "",
 		filters: Object.fromEntries(d.map((t) => [t, e[t]])),
-		error: da(r) ? l : "zone"
+		error: no(r) ? l : "zone"
 	};
 }
-var ls = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
+var ec = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 	from: e.from,
 	to: e.to,
 	zone: t,
 	time: n,
-	service_level: r,
+	service_level: Number(r) || void 0,
 	...i
-}), us = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
+}), X = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
 // src/reports/parts/controls.tsx
-function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return O("select", {
+function Z({ label: e, value: t, options: n, onChange: r, isActive: i }) {
+	return S("select", {
 		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
 		value: t,
 		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => O("option", {
+		children: n.map(([e, t]) => S("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ds({ label: e, value: t, options: n, onChange: r }) {
-	let i = a();
-	return O("fieldset", {
+function tc({ label: e, value: t, options: n, onChange: r }) {
+	let i = f();
+	return S("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => O("label", { children: [O("input", {
+		children: n.map(([e, n]) => S("label", { children: [S("input", {
 			type: "radio",
 			name: i,
 			checked: e === t,
@@ -1249,7 +1252,7 @@ function ds({ label: e, value: t, options: n, onChange: r }) {
 	});
 }
 // src/reports/charts/HeatMap.tsx
-var ec = [
+var nc = [
 	1,
 	2,
 	3,
@@ -1257,9 +1260,9 @@ var ec = [
 	5,
 	6,
 	7
-], tc = Array.from({ length: 24 }, (e, t) => t);
-function nc({ view: e, metrics: t }) {
-	let n = Y(t, E.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
+], rc = Array.from({ length: 24 }, (e, t) => t);
+function ic({ view: e, metrics: t }) {
+	let n = Y(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
 		let a = i[n] ?? null;
 		return a === null || a === 0 && r === "count" ? [] : {
 			weekday: e,
@@ -1268,56 +1271,56 @@ function nc({ view: e, metrics: t }) {
 		};
 	}), a = n === "service_level", o = (e) => a ? 1 - e : e, [s] = [...i].sort((e, t) => o(t.value) - o(e.value)), c = a ? e.target : null, l = (e, t) => {
 		let n = i.find((n) => n.weekday === e && n.hour === t)?.value;
-		if (n === void 0 || !s) return O("td", { class: "shade-0" }, t);
-		let a = de(n, c);
-		return O("td", {
-			class: a || `shade-${c === null ? ai(o(n), o(s.value)) : 0}`,
-			children: [N(n, r), a && O("span", {
+		if (n === void 0 || !s) return S("td", { class: "shade-0" }, t);
+		let a = le(n, c);
+		return S("td", {
+			class: a || `shade-${c === null ? ci(o(n), o(s.value)) : 0}`,
+			children: [P(n, r), a && S("span", {
 				class: "unseen",
-				children: [", ", A("target.missed")]
+				children: [", ", j("target.missed")]
 			})]
 		}, t);
 	}, u = s && {
-		value: N(s.value, r),
-		day: cn(s.weekday),
+		value: P(s.value, r),
+		day: un(s.weekday),
 		hour: s.hour
-	}, d = [u && A(a ? "heat.low" : "heat.peak", u), c && A("target.is", { target: N(c, r) })], f = t.map((e) => [e, A(`metric.${e}`)]);
-	return O(ir, {
-		title: A("heat.title"),
+	}, d = [u && j(a ? "heat.low" : "heat.peak", u), c && j("target.is", { target: P(c, r) })], f = t.map((e) => [e, j(`metric.${e}`)]);
+	return S(sr, {
+		title: j("heat.title"),
 		definition: e.column(n).definition,
 		note: d.filter(Boolean).join(" · "),
-		controls: O(X, {
-			label: A("heat.metric"),
+		controls: S(Z, {
+			label: j("heat.metric"),
 			value: n,
 			options: f,
-			onChange: (e) => D({ heat: e })
+			onChange: (e) => A({ heat: e })
 		}),
-		children: O("div", {
+		children: S("div", {
 			class: "scroller",
 			role: "group",
-			"aria-label": A("heat.title"),
+			"aria-label": j("heat.title"),
 			tabIndex: 0,
-			children: O("table", {
+			children: S("table", {
 				class: "heat-map",
-				children: [O("thead", { children: O("tr", { children: [O("th", {
+				children: [S("thead", { children: S("tr", { children: [S("th", {
 					scope: "col",
-					children: O("span", {
+					children: S("span", {
 						class: "unseen",
-						children: A("heat.day")
+						children: j("heat.day")
 					})
-				}), tc.map((e) => O("th", {
+				}), rc.map((e) => S("th", {
 					scope: "col",
 					children: String(e).padStart(2, "0")
-				}, e))] }) }), O("tbody", { children: ec.map((e) => O("tr", { children: [O("th", {
+				}, e))] }) }), S("tbody", { children: nc.map((e) => S("tr", { children: [S("th", {
 					scope: "row",
-					children: cn(e)
-				}), tc.map((t) => l(e, t))] }, e)) })]
+					children: un(e)
+				}), rc.map((t) => l(e, t))] }, e)) })]
 			})
 		})
 	});
 }
 // src/reports/charts/Trends.tsx
-var rc = {
+var ac = {
 	"15m": [
 		4,
 		8,
@@ -1348,520 +1351,530 @@ var rc = {
 		6,
 		12
 	]
-}, ic = [
+}, oc = [
 	"first",
 	"second",
 	"third"
-], ac = {
+], sc = {
 	value: null,
 	text: "–"
-}, oc = (e) => (e?.rows ?? []).map((e) => ({
+}, cc = (e) => (e?.rows ?? []).map((e) => ({
 	row: e,
 	start: Date.parse(e.start ?? ""),
 	end: Date.parse(e.end ?? "")
 }));
-function sc(e, t, n) {
-	let r = oc(n);
+function lc(e, t, n) {
+	let r = cc(n);
 	return e.data.series.rows.map((n, i) => {
 		let a = r[i];
-		return !a || a.start > e.data.now ? ac : e.cell(t, a.row, {
-			from: ro(a.start),
-			to: ro(a.end)
+		return !a || a.start > e.data.now ? sc : e.cell(t, a.row, {
+			from: oo(a.start),
+			to: oo(a.end)
 		});
 	});
 }
-function cc({ view: e, ...t }) {
-	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = oc(r).map(({ start: e, end: t }) => ({
-		name: on(e, t, a, o),
-		tick: sn(e, a, o, s.from === s.to),
-		isProvisional: as(e, t, i)
+function uc({ view: e, ...t }) {
+	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = cc(r).map(({ start: e, end: t }) => ({
+		name: cn(e, t, a, o),
+		tick: ln(e, a, o, s.from === s.to),
+		isProvisional: cs(e, t, i)
 	}));
-	return O(si, {
+	return S(ui, {
 		half: !0,
 		slots: c,
-		strides: rc[a],
-		axis: A("step"),
+		strides: ac[a],
+		axis: j("step"),
 		...t
 	});
 }
-function lc({ view: e }) {
-	let { range: t, step: n } = e.data.selection, r = ns(t), i = r.map((e) => [e, A(`step.${e}`)]), a = Y([n, ...r], E.value.step);
-	return O(X, {
-		label: A("step"),
+function dc({ view: e }) {
+	let { range: t, step: n } = e.data.selection, r = as(t), i = r.map((e) => [e, j(`step.${e}`)]), a = Y([n, ...r], O.value.step);
+	return S(Z, {
+		label: j("step"),
 		value: a,
 		options: i,
-		onChange: (e) => D({ step: e })
+		onChange: (e) => A({ step: e })
 	});
 }
-function uc({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
+function el({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
 	let i = [...n, ...r].map((t, r) => ({
 		...e.column(t),
 		mark: n.includes(t) ? "bar" : "none",
-		color: ic[r] ?? "",
-		cells: sc(e, t, e.data.series)
+		color: oc[r] ?? "",
+		cells: lc(e, t, e.data.series)
 	}));
-	return O(cc, {
+	return S(uc, {
 		view: e,
-		title: A(t),
+		title: j(t),
 		series: i,
 		kind: e.kind(Y(n, "")),
-		controls: O(lc, { view: e })
+		controls: S(dc, { view: e })
 	});
 }
-function dc({ view: e }) {
-	let { trends: t, volume: n } = e.tab, r = Y(t, E.value.trend), i = [{
-		...e.column(r),
+function tl({ view: e }) {
+	let { trends: t, volume: r } = e.tab, i = Y(t, O.value.trend), a = [{
+		...e.column(i),
 		mark: "line",
 		color: "current",
-		cells: sc(e, r, e.data.series)
-	}], a = sc(e, r, e.data.previousSeries).map((e) => ({
+		cells: lc(e, i, e.data.series)
+	}], o = lc(e, i, e.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
-	a.some(({ value: e }) => e) && i.push({
+	o.some(({ value: e }) => e) && a.push({
 		key: "previous",
-		title: A("chart.previous"),
+		title: j("chart.previous"),
 		mark: "line",
 		color: "previous",
-		cells: a
+		cells: o
 	});
-	let o = t.map((e) => [e, A(`metric.${e}`)]);
-	return O(cc, {
+	let s = t.map((e) => [e, j(`metric.${e}`)]);
+	return S(uc, {
 		view: e,
-		title: A("chart.trend"),
-		series: i,
-		kind: e.kind(r),
-		target: r === "service_level" ? e.target : null,
-		controls: O(k, { children: [O(X, {
-			label: A("chart.metric"),
-			value: r,
-			options: o,
-			onChange: (e) => D({ trend: e })
-		}), !n && O(lc, { view: e })] })
+		title: j("chart.trend"),
+		series: a,
+		kind: e.kind(i),
+		target: i === "service_level" ? e.target : null,
+		controls: S(n, { children: [S(Z, {
+			label: j("chart.metric"),
+			value: i,
+			options: s,
+			onChange: (e) => A({ trend: e })
+		}), !r && S(dc, { view: e })] })
 	});
 }
 // src/reports/parts/GroupTable.tsx
-var Z = "target";
-function el({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = A(t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Z] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
+var Q = "target";
+function nl({ view: e, layout: t, half: n }) {
+	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Q] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
 		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name || tr(a, n),
-			href: r ? `?${us({
-				...E.value,
+			name: t.name ? k(n, t.name) : rr(a, n),
+			href: r ? `?${X({
+				...O.value,
 				[a]: n
 			})}` : void 0,
-			cells: d.map((r) => r === Z ? nl(e, t) : e.cell(r, t, tl(e, n), e.targetOf(t)))
+			cells: d.map((r) => r === Q ? il(e, t) : e.cell(r, t, rl(e, n), e.targetOf(t)))
 		};
-	}), p = d.map((t) => t === Z ? {
+	}), p = d.map((t) => t === Q ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), m = [...d, ar].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
+	} : e.cell(t, i.total, { of: a })), m = [...d, cr].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
 	].some((e) => e in r.filters);
-	return O(ir, {
+	return S(sr, {
 		title: c,
 		half: n,
-		note: a === "tag" || a === "missed_deadline" ? A("table.overlap") : void 0,
-		controls: o.length > 1 && O(ds, {
-			label: A("by"),
-			value: Y(o, E.value.by),
-			options: o.map((e) => [e, A(`one.${e}`)]),
-			onChange: (e) => D({ by: e })
+		note: a === "tag" || a === "missed_deadline" ? j("table.overlap") : void 0,
+		controls: o.length > 1 && S(tc, {
+			label: j("by"),
+			value: Y([a, ...o], O.value.by),
+			options: o.map((e) => [e, j(`one.${e}`)]),
+			onChange: (e) => A({ by: e })
 		}),
-		children: f.length ? O(lr, {
+		children: f.length ? S(ei, {
 			label: c,
-			name: A(`one.${a}`),
-			columns: d.map((t) => t === Z ? {
+			name: j(`one.${a}`),
+			columns: d.map((t) => t === Q ? {
 				key: t,
-				title: A(Z)
+				title: j(Q)
 			} : e.column(t)),
 			rows: f,
 			total: f.length > 1 ? p : void 0,
 			sort: {
-				order: Y(m, E.value[h]),
-				onOrder: (e) => D({ [h]: e })
+				order: Y(m, O.value[h]),
+				onOrder: (e) => A({ [h]: e })
 			},
 			bars: t.bars
-		}) : O("p", { children: A(g ? "table.noTime" : "table.empty") })
+		}) : S("p", { children: j(g ? "table.noTime" : "table.empty") })
 	});
 }
-function tl({ data: { selection: e } }, t) {
+function rl({ data: { selection: e } }, t) {
 	let n = e.group === "tag" ? e.filters.tag?.split(",") ?? [] : [];
 	return { [e.group]: [...new Set([...n, t])].join() };
 }
-function nl(e, t) {
+function il(e, t) {
 	let n = e.targetOf(t);
 	if (n === null) return {
 		value: n,
 		text: ""
 	};
-	let r = M(t.service_level_ms ?? null, "duration");
+	let r = N(t.service_level_ms ?? null, "duration");
 	return {
 		value: n,
-		text: A("target.within", {
-			target: N(n, "ratio"),
+		text: j("target.within", {
+			target: P(n, "ratio"),
 			time: r
 		})
 	};
 }
 // src/reports/parts/Tiles.tsx
-function rl({ view: e }) {
-	return O("dl", {
+function al({ view: e }) {
+	return S("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => O(il, {
+		children: e.tab.tiles.map((t) => S(ol, {
 			view: e,
 			metric: t
 		}, t))
 	});
 }
-function il({ view: e, metric: t }) {
-	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && N(e.target, a);
-	return O("div", {
+function ol({ view: e, metric: t }) {
+	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && P(e.target, a);
+	return S("div", {
 		class: i.heat,
 		"data-metric": t,
 		children: [
-			O("dt", { children: O(L, {
+			S("dt", { children: S(or, {
 				definition: r,
 				children: n
 			}) }),
-			O("dd", {
+			S("dd", {
 				class: "big",
-				children: [O(cr, { cell: i }), a === "duration" && i.value !== null && O("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [S(dr, { cell: i }), a === "duration" && i.value !== null && S("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			O("dd", { children: O(al, {
+			S("dd", { children: S(sl, {
 				current: i.value,
 				previous: e.data.previousTotal?.metrics[t] ?? null,
 				kind: a
 			}) }),
-			o && O("dd", { children: A(i.heat ? "target.below" : "target.is", { target: o }) })
+			o && S("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
 		]
 	});
 }
-function al({ current: e, previous: t, kind: n }) {
-	if (t === null || t === 0 && n === "count" && e !== 0) return O(k, { children: A("change.none") });
-	let { direction: r, amount: i = "", isPoints: a } = nn(e, t, n) ?? {};
-	return r === "same" ? O(k, { children: A("change.same") }) : O(k, { children: [
-		r && O("b", { children: [
-			O("span", {
+function sl({ current: e, previous: t, kind: r }) {
+	if (t === null || t === 0 && r === "count" && e !== 0) return S(n, { children: j("change.none") });
+	let { direction: i, amount: a = "", isPoints: o } = an(e, t, r) ?? {};
+	return i === "same" ? S(n, { children: j("change.same") }) : S(n, { children: [
+		i && S("b", { children: [
+			S("span", {
 				"aria-hidden": "true",
-				children: r === "up" ? "↑" : "↓"
+				children: i === "up" ? "↑" : "↓"
 			}),
-			O("span", {
+			S("span", {
 				class: "unseen",
-				children: A(`change.${r}`)
+				children: j(`change.${i}`)
 			}),
 			" ",
-			a ? A("change.points", { amount: i }) : i
+			o ? j("change.points", { amount: a }) : a
 		] }),
 		" ",
-		A("change.from", { value: M(t, n) })
+		j("change.from", { value: N(t, r) })
 	] });
 }
 // src/reports/Body.tsx
-var ol = 9e5;
-function sl({ view: e, isBusy: t }) {
+var cl = 9e5;
+function ll({ view: e, isBusy: t }) {
 	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return O("div", {
+	return S("div", {
 		class: "report-body",
 		"aria-busy": t,
-		children: [O(ll, { data: n }), i ? O(Q, {
-			title: A("empty.title"),
-			text: A(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : O(cl, { view: e }, n.selection.tab)]
+		children: [S(dl, { data: n }), i ? S(eu, {
+			title: j("empty.title"),
+			text: j(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
+		}) : S(ul, { view: e }, n.selection.tab)]
 	});
 }
-function cl({ view: e }) {
-	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, s = a.slice(o), c = e.data.selection.tab === "satisfaction";
-	return O(k, { children: [
-		O(rl, { view: e }),
-		t && O(uc, {
+function ul({ view: e }) {
+	let { volume: t, trends: r, heatMap: i, tables: a, breakdowns: o } = e.tab, s = r.length && !t ? 1 : 0, c = o.slice(s), l = e.data.selection.tab === "satisfaction";
+	return S(n, { children: [
+		S(al, { view: e }),
+		t && S(el, {
 			view: e,
 			volume: t
 		}),
-		n.length > 0 && O(dc, { view: e }),
-		a.slice(0, o).map((t) => O(ra, {
+		r.length > 0 && S(tl, { view: e }),
+		o.slice(0, s).map((t) => S(oa, {
 			view: e,
 			metric: t,
 			half: !0
 		}, t)),
-		r && O(nc, {
+		i && S(ic, {
 			view: e,
-			metrics: r
+			metrics: i
 		}),
-		i.map((t) => O(el, {
+		a.map((t) => S(nl, {
 			view: e,
 			layout: t,
-			half: c
+			half: l
 		}, t.title)),
-		s.map((t) => O(ra, {
+		c.map((t) => S(oa, {
 			view: e,
 			metric: t,
-			half: c || s.length > 1
+			half: l || c.length > 1
 		}, t))
 	] });
 }
-function ll({ data: { selection: e, previous: t, series: n, now: r } }) {
-	let { range: i, zone: a } = e, o = rn(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : an(s, a), l = Date.parse(n.to), u = s !== null && s < l && r - s > ol;
-	return O(k, { children: [
-		O("p", {
+function dl({ data: { selection: e, previous: t, series: r, now: i } }) {
+	let { range: a, zone: o } = e, s = on(a, o), c = r.as_of ? Date.parse(r.as_of) : null, l = c === null ? "" : sn(c, o), u = Date.parse(r.to), d = c !== null && c < u && i - c > cl;
+	return S(n, { children: [
+		S("p", {
 			class: "report-period soft small-text",
-			children: [O("span", { children: t ? A("period.compared", {
-				period: o,
-				previous: rn(t, a)
-			}) : o }), O("span", { children: [
-				c && A("period.asOf", { time: c }),
+			children: [S("span", { children: t ? j("period.compared", {
+				period: s,
+				previous: on(t, o)
+			}) : s }), S("span", { children: [
+				l && j("period.asOf", { time: l }),
 				" ",
-				as(Date.parse(n.from), l, r) && A("period.provisional")
+				cs(Date.parse(r.from), u, i) && j("period.provisional")
 			] })]
 		}),
-		n.backfilling && O("p", {
+		r.backfilling && S("p", {
 			class: "report-notice",
-			children: A("backfilling")
+			children: j("backfilling")
 		}),
-		u && O("p", {
+		d && S("p", {
 			class: "report-notice",
-			children: A("delayed", { time: c })
+			children: j("delayed", { time: l })
 		})
 	] });
 }
-function Q({ title: e, text: t, children: n }) {
-	return O("div", {
+function eu({ title: e, text: t, children: n }) {
+	return S("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			O("h2", { children: e }),
-			O("p", { children: t }),
+			S("h2", { children: e }),
+			S("p", { children: t }),
 			n
 		]
 	});
 }
 // src/reports/load.ts
-var ul = 6e4;
-async function dl(e, t) {
-	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: f, tilesFromTable: p } = z[e.tab], m = uo(n, t, r), h = (t, n) => {
+var tu = 6e4;
+async function nu(e, t) {
+	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: l, trends: u, tables: d, breakdowns: f, heatMap: p, tilesFromTable: m } = z[e.tab], h = ns(n, t, r), g = (t, n) => {
 		let r = {
-			...ls(e),
+			...ec(e),
 			...n,
 			metrics: [...new Set(t)].join()
 		};
-		return ee("GET /v1/statistics", {
+		return c("GET /v1/statistics", {
 			query: r,
-			timeoutMs: ul
+			timeoutMs: tu
 		});
-	}, g = [
+	}, _ = [
 		...o,
 		...s,
-		...d
-	], _ = [
-		...l,
-		...c?.bars ?? [],
-		...c?.more ?? []
-	], [v, y, b, x, S] = await Promise.all([
-		h([...g, ...u.flatMap(({ columns: e }) => e)], { of: a }),
-		h([...g, ..._], { step: i }),
-		m && l.length ? h([...o, ...l], {
-			...m,
+		...f
+	], v = [
+		...u,
+		...l?.bars ?? [],
+		...l?.more ?? []
+	], y = d.length ? { of: a } : {
+		of: a,
+		service: "",
+		channel: ""
+	}, [b, x, S, C, w] = await Promise.all([
+		g([..._, ...d.flatMap(({ columns: e }) => e)], y),
+		g([..._, ...v], { step: i }),
+		h ? g([...o, ...u], {
+			...h,
 			step: i
 		}) : null,
-		m && p ? h(o, {
-			...m,
+		h && m ? g(o, {
+			...h,
 			of: a
 		}) : null,
-		f ? h(f, { step: "weekday_hour" }) : null
-	]), [C, w] = p ? [v.total, x?.total] : [y.total, b?.total];
+		p ? g(p, { step: "weekday_hour" }) : null
+	]), [T, E] = m ? [b.total, C?.total] : [x.total, S?.total];
 	return {
 		selection: e,
 		now: t,
-		previous: m,
-		table: v,
-		series: y,
-		previousSeries: b,
-		weekdays: S,
-		total: C,
-		previousTotal: w
+		previous: h,
+		table: b,
+		series: x,
+		previousSeries: S,
+		weekdays: w,
+		total: T,
+		previousTotal: E
 	};
 }
 // src/reports/parts/Downloads.tsx
-var eu = [
+var ru = [
 	"conversations",
 	"participants",
 	"intervals",
 	"chat_session_fact"
-], tu = {
+], iu = {
 	csv: "CSV",
 	parquet: "Parquet"
 };
-async function nu(e, t) {
-	let n = () => Promise.reject(new b(0)), r = { Authorization: `Bearer ${y.peek()?.token}` }, i = await fetch(new URL(e, re), { headers: r }).catch(n);
-	if (!i.ok) throw new b(i.status, await i.json().catch(() => null));
+async function au(e, t) {
+	let n = () => Promise.reject(new T(0)), r = { Authorization: `Bearer ${s.peek()?.token}` }, i = await fetch(new URL(e, nt), { headers: r }).catch(n);
+	if (!i.ok) throw new T(i.status, await i.json().catch(() => null));
 	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
 		href: a,
 		download: t
 	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
-function ru({ selection: e, run: t }) {
-	let { range: n, zone: r, group: i, step: a, filters: o } = e, c = (e, r, i, a) => O("div", {
+function ou({ selection: e, run: t }) {
+	let { range: n, zone: r, group: i, step: a, filters: o } = e, s = (e, r, i, a) => S("div", {
 		class: "row",
-		children: [O("span", {
+		children: [S("span", {
 			class: "grow",
 			children: e
-		}), Object.entries(tu).map(([o, s]) => {
-			let c = `${i}?${us({
+		}), Object.entries(iu).map(([o, s]) => {
+			let c = `${i}?${X({
 				...a,
 				format: o,
 				bom: o === "csv" ? "true" : ""
-			})}`, l = () => nu(c, `${r}_${n.from}_${n.to}.${o}`);
-			return O(ce, {
+			})}`, l = () => au(c, `${r}_${n.from}_${n.to}.${o}`);
+			return S(oe, {
 				small: !0,
 				"aria-label": `${e}: ${s}`,
 				onClick: () => t(l),
 				children: s
 			}, o);
 		})]
-	}, r), l = (t, n, r) => c(t, `report-by-${n}`, "v1/statistics", {
-		...ls(e),
+	}, r), c = (t, n, r) => s(t, `report-by-${n}`, "v1/statistics", {
+		...ec(e),
 		...r
-	}), u = {
+	}), l = {
 		from: n.from,
 		to: n.to,
 		zone: r,
 		unit: o.unit
 	};
-	return O(ie, {
-		label: A("download"),
-		icon: s,
+	return S(ie, {
+		label: j("download"),
+		icon: d,
 		worded: !0,
 		children: [
-			O("p", { children: A("download.report") }),
-			l(A("download.table", { dimension: A(`one.${i}`) }), i, { of: i }),
-			l(A("download.series"), a, { step: a }),
-			v.value && O("p", { children: A("download.datasets") }),
-			v.value && eu.map((e) => c(A(`download.${e}`), e, "v1/statistics/export", {
-				...u,
+			S("p", { children: j("download.report") }),
+			c(j("download.table", { dimension: j(`one.${i}`) }), i, { of: i }),
+			c(j("download.series"), a, { step: a }),
+			w.value && S("p", { children: j("download.datasets") }),
+			w.value && ru.map((e) => s(j(`download.${e}`), e, "v1/statistics/export", {
+				...l,
 				dataset: e
 			}))
 		]
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => D(e, { step: !0 }), iu = [
+var $ = (e) => A(e, { step: !0 }), su = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function au({ selection: e, defaultZone: t }) {
+function cu({ selection: e, defaultZone: t }) {
 	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
 		t,
-		...iu,
+		...su,
 		r
 	]);
-	return O("div", {
+	return S("div", {
 		class: "report-filters",
 		role: "group",
-		"aria-label": A("filters"),
+		"aria-label": j("filters"),
 		children: [
-			O(ou, { selection: e }),
-			z[n].filters.map((e) => O(su, {
+			S(lu, { selection: e }),
+			z[n].filters.map((e) => S(uu, {
 				dimension: e,
 				filters: o
 			}, e)),
-			Object.keys(o).length > 0 && O(ce, {
+			Object.keys(o).length > 0 && S(oe, {
 				small: !0,
 				bare: !0,
-				onClick: () => $(Object.fromEntries(ur.map((e) => [e, ""]))),
-				children: A("filters.clear")
+				onClick: () => $(Object.fromEntries(ti.map((e) => [e, ""]))),
+				children: j("filters.clear")
 			}),
-			O("span", { class: "grow" }),
-			os(n) && (n === "queues" || a) && O(X, {
-				label: A("threshold"),
+			S("span", { class: "grow" }),
+			ls(n) && (n === "queues" || a) && S(Z, {
+				label: j("threshold"),
 				value: a,
 				isActive: a !== "",
-				options: [["", A("threshold.configured")], ...B.map((e) => [e, A("threshold.within", { time: M(e * 1e3, "duration") })])],
+				options: [["", j("threshold.configured")], ...B.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			O(X, {
-				label: A("zone"),
+			S(Z, {
+				label: j("zone"),
 				value: r,
 				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			O(ds, {
-				label: A("time"),
+			S(tc, {
+				label: j("time"),
 				value: i,
-				options: [["clock", A("time.clock")], ["business", A("time.business")]],
+				options: [["clock", j("time.clock")], ["business", j("time.business")]],
 				onChange: (e) => $({ time: e })
 			})
 		]
 	});
 }
-function ou({ selection: { preset: e, range: t } }) {
-	let n = {
+function lu({ selection: { preset: e, range: t } }) {
+	let r = {
 		range: "",
 		from: t.from,
 		to: t.to
-	}, r = (e) => O("input", {
+	}, i = (e) => S("input", {
 		type: "date",
 		class: "field",
-		"aria-label": A(`range.${e}`),
+		"aria-label": j(`range.${e}`),
 		value: t[e],
-		onChange: ({ currentTarget: { value: t } }) => oa(t) && D({
-			...n,
+		onChange: ({ currentTarget: { value: t } }) => la(t) && A({
+			...r,
 			[e]: t
 		})
 	});
-	return O(k, { children: [O(X, {
-		label: A("range"),
+	return S(n, { children: [S(Z, {
+		label: j("range"),
 		value: e,
-		options: [...oo, "custom"].map((e) => [e, A(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? n : {
+		options: [...lo, "custom"].map((e) => [e, j(`range.${e}`)]),
+		onChange: (e) => $(e === "custom" ? r : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), e === "custom" && [r("from"), r("to")]] });
+	}), e === "custom" && [i("from"), i("to")]] });
 }
-function su({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !v.value ? [] : nr(e, t.unit);
+function uu({ dimension: e, filters: t }) {
+	let n = t[e] ?? "", r = e === "agent" && !w.value ? [] : ir(e, t.unit);
 	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
-	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, tr(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), O(X, {
-		label: A(`one.${e}`),
+	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), S(Z, {
+		label: j(`one.${e}`),
 		value: n,
 		isActive: n !== "",
-		options: [["", A(`all.${e}`)], ...i],
+		options: [["", j(`all.${e}`)], ...i],
 		onChange: (t) => $({ [e]: t })
 	});
 }
 // src/reports/view.ts
-var cu = {
+var du = {
 	count: "count",
 	milliseconds: "duration",
 	ratio: "ratio",
 	number: "decimal"
-}, lu = {
+}, ed = {
 	abandon_rate: "abandoned",
 	transfer_rate: "transfers"
-}, uu = class {
+}, td = [
+	"signed_in_time",
+	"busy_time",
+	"available_time",
+	"not_ready_time",
+	"not_ready_reasons"
+], nd = class {
 	constructor(e, t) {
-		x(this, "data", void 0), x(this, "tab", void 0), x(this, "target", void 0), x(this, "totalScope", void 0), x(this, "metrics", void 0), this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = nt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		_(this, "data", void 0), _(this, "tab", void 0), _(this, "target", void 0), _(this, "totalScope", void 0), _(this, "metrics", void 0), this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = tt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
 	}
 	kind(e) {
-		return cu[this.metrics.get(e)?.unit ?? "number"];
+		return du[this.metrics.get(e)?.unit ?? "number"];
 	}
 	column(e) {
 		let t = dt(e) || this.metrics.get(e)?.definition;
 		return {
 			key: e,
-			title: A(`metric.${e}`),
+			title: j(`metric.${e}`),
 			definition: t
 		};
 	}
@@ -1869,157 +1882,157 @@ var cu = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? de(i, r) : ""
+			heat: e === "service_level" ? le(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
-		let r = this.kind(e), i = lu[e], a = t !== null && (t > 0 || r !== "count" && !i), o = A(`metric.${e}`), s = {
+		let r = this.kind(e), i = ed[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
-			...ls(this.data.selection),
+			...ec(this.data.selection),
 			...n
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
-			text: M(t, r),
-			href: c ? `${ue("history")}?${us(s)}` : void 0
+			text: t !== null && td.includes(e) ? rn(t) : N(t, r),
+			href: c ? `${ce("history")}?${X(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
-		let r = `${A(`metric.${e}`)}: ${n}`;
+		let r = `${j(`metric.${e}`)}: ${n}`;
 		return this.linked(e, this.data.total.breakdowns[e]?.[t] ?? 0, {
 			...this.totalScope,
 			part: t,
 			label: r
 		});
 	}
-}, du = 6e4, ed = 1e4, td = 31;
-function nd({ who: e }) {
-	let t = oe(() => new S(e, {
-		store: new o("sessionStorage", "holdfast.reports."),
+}, rd = 6e4, id = 1e4, ad = 31;
+function od({ who: e }) {
+	let t = p(() => new D(e, {
+		store: new E("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void se()
+		onConnect: () => void m()
 	}), []);
-	p(() => (t.start(), () => t.stop()), []);
-	let n = it(!1), r = at(() => id(n, ee("GET /v1/statistics/metrics", {})), "");
-	return O(te, {
+	ot(() => (t.start(), () => t.stop()), []);
+	let r = x(!1), i = it(() => cd(r, c("GET /v1/statistics/metrics", {})), "");
+	return S(re, {
 		page: "reports",
 		socket: t,
-		children: O("main", {
+		children: S("main", {
 			class: "reports",
-			onClick: rd,
-			children: r.data.value ? O(od, { catalog: r.data.value }) : O(k, { children: [O("h1", { children: A("title") }), r.problem.value ? O(ld, { problem: r.problem.value }) : O(sd, { isRetrying: n.value })] })
+			onClick: sd,
+			children: i.data.value ? S(ud, { catalog: i.data.value }) : S(n, { children: [S("h1", { children: j("title") }), i.problem.value ? S(tf, { problem: i.problem.value }) : S(dd, { isRetrying: r.value })] })
 		})
 	});
 }
-function rd(e) {
+function sd(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(E.value).map((e) => [e, ""]);
-	D(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(O.value).map((e) => [e, ""]);
+	A(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
-async function id(e, t) {
+async function cd(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof b && t.retryable, t;
+		throw e.value = t instanceof T && t.retryable, t;
 	}
 }
-function ad(e) {
-	let t = it(!1), [n, r] = c(0), { data: i, problem: a } = at(async () => e.error ? null : id(t, dl(e, f.now())), JSON.stringify(e), n), o = d(null);
-	return (i.value || a.value) && (o.current = i.value), p(() => {
-		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = K(e.range.from, e.range.to) <= td;
-		if (!n?.backfilling && !(o && s)) return;
-		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? ed : du);
+function ld(t) {
+	let n = x(!1), [r, i] = v(0), { data: o, problem: s } = it(async () => t.error ? null : cd(n, nu(t, e.now())), JSON.stringify(t), r), c = a(null);
+	return (o.value || s.value) && (c.current = o.value), ot(() => {
+		let { series: e, now: r = 0 } = o.value ?? {}, a = e && Date.parse(e.to) > r - 864e5, s = K(t.range.from, t.range.to) <= ad;
+		if (!e?.backfilling && !(a && s)) return;
+		let c = setInterval(() => document.hidden || n.peek() || i((e) => e + 1), e?.backfilling && s ? id : rd);
 		return () => clearInterval(c);
-	}, [i.value]), {
-		loaded: o.current,
-		isBusy: !i.value,
-		problem: a.value,
-		isRetrying: t.value
+	}, [o.value]), {
+		loaded: c.current,
+		isBusy: !o.value,
+		problem: s.value,
+		isRetrying: n.value
 	};
 }
-function od({ catalog: e }) {
-	let t = cs(E.value, {
-		zone: e.zone,
-		now: f.now(),
-		isSupervisor: v.value
-	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = ad(t), o = w(cd), s = () => t.error ? O(Q, {
-		title: A("error.title"),
-		text: A(`error.${t.error}`, { count: io })
-	}) : i ? O(ld, { problem: i }) : n ? O(sl, {
-		view: new uu(n, e),
-		isBusy: r
-	}) : O(sd, { isRetrying: a }), c = [n && a && A("retrying"), o.error.value && A("download.failed", { reason: o.error.value })];
-	return O(k, { children: [
-		O("header", { children: [
-			O("h1", { children: A("title") }),
-			O("nav", {
+function ud({ catalog: t }) {
+	let r = ds(O.value, {
+		zone: t.zone,
+		now: e.now(),
+		isSupervisor: w.value
+	}), { loaded: i, isBusy: a, problem: o, isRetrying: s } = ld(r), c = te(ef), l = () => r.error ? S(eu, {
+		title: j("error.title"),
+		text: j(`error.${r.error}`, { count: so })
+	}) : o ? S(tf, { problem: o }) : i ? S(ll, {
+		view: new nd(i, t),
+		isBusy: a
+	}) : S(dd, { isRetrying: s }), u = [i && s && j("retrying"), c.error.value && j("download.failed", { reason: c.error.value })];
+	return S(n, { children: [
+		S("header", { children: [
+			S("h1", { children: j("title") }),
+			S("nav", {
 				class: "report-tabs",
-				"aria-label": A("title"),
-				children: ei(v.value).map((e) => O("a", {
-					href: `?${us({
-						...E.value,
+				"aria-label": j("title"),
+				children: ri(w.value).map((e) => S("a", {
+					href: `?${X({
+						...O.value,
 						tab: e
 					})}`,
-					"aria-current": e === t.tab ? "page" : void 0,
-					children: A(e === "agents" && !v.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === r.tab ? "page" : void 0,
+					children: j(e === "agents" && !w.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			O("span", {
+			S("span", {
 				class: "soft",
 				role: "status",
-				children: o.busy.value && A("download.busy")
+				children: c.busy.value && j("download.busy")
 			}),
-			e.sample && O("span", {
+			t.sample && S("span", {
 				class: "chip",
-				children: A("sample")
+				children: j("sample")
 			}),
-			!t.error && O(ru, {
-				selection: t,
-				run: o.run
+			!r.error && S(ou, {
+				selection: r,
+				run: c.run
 			})
 		] }),
-		O(au, {
-			selection: t,
-			defaultZone: e.zone
+		S(cu, {
+			selection: r,
+			defaultZone: t.zone
 		}),
-		c.some(Boolean) && O("p", {
+		u.some(Boolean) && S("p", {
 			class: "report-notice",
 			role: "alert",
-			children: c.filter(Boolean).join(" ")
+			children: u.filter(Boolean).join(" ")
 		}),
-		s()
+		l()
 	] });
 }
-function sd({ isRetrying: e }) {
-	return O("p", {
+function dd({ isRetrying: e }) {
+	return S("p", {
 		class: "report-state",
 		role: "status",
-		children: A(e ? "retrying" : "loading")
+		children: j(e ? "retrying" : "loading")
 	});
 }
-function cd(e) {
-	return e.status === 403 ? A("error.forbidden") : e.code === "malformed_query" ? A("error.query", { detail: ae(e.detail ?? "") }) : h(e);
+function ef(e) {
+	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ee(e.detail ?? "") }) : y(e);
 }
-function ld({ problem: e }) {
-	return e.code === "level_too_low" ? O(Q, {
-		title: A("level.title"),
-		text: A("level.text")
-	}) : O(Q, {
-		title: A("error.title"),
-		text: cd(e.details),
-		children: location.search && O("a", {
+function tf({ problem: e }) {
+	return e.code === "level_too_low" ? S(eu, {
+		title: j("level.title"),
+		text: j("level.text")
+	}) : S(eu, {
+		title: j("error.title"),
+		text: ef(e.details),
+		children: location.search && S("a", {
 			href: "?",
-			children: A("error.reset")
+			children: j("error.reset")
 		})
 	});
 }
 // src/reports/main.tsx
-var ud = document.getElementById("page");
-await t(navigator.languages, C), ud && e(O(function() {
-	let e = y.value;
-	return e ? O(nd, { who: e }, e.agent) : O(et, {});
-}, {}), ud);
+var nf = document.getElementById("page");
+await rt(navigator.languages, et), nf && C(S(function() {
+	let e = s.value;
+	return e ? S(od, { who: e }, e.agent) : S(de, {});
+}, {}), nf);

@@ -1,6 +1,6 @@
-import { $t as e, A as t, An as n, Bn as r, Cn as i, Ht as a, Jt as o, Rn as s, S as c, U as l, V as u, Vt as d, Wt as f, Yt as p, Zt as m, a as h, an as g, bn as _, c as v, ct as y, d as b, in as x, jn as S, jt as C, k as w, kt as T, nn as E, o as D, pn as O, tt as k, wn as A, wt as j, yn as M, zn as ee } from "./shared.js";
+import { A as e, At as t, Bn as n, Gt as r, Ht as i, Mn as a, Mt as o, Qt as s, S as c, Tn as l, Tt as u, U as d, Ut as f, V as p, Vn as m, Xt as h, Yt as g, a as _, an as v, bn as y, c as b, d as x, en as S, jn as C, k as w, lt as T, mn as E, nt as D, o as O, on as k, rn as A, wn as j, xn as ee, zn as M } from "./shared.js";
 // src/responses/i18n.ts
-var N = _({
+var N = ee({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = _({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => M(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => y(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -46,33 +46,33 @@ var N = _({
 	"tr",
 	"zh"
 ];
-function F({ wording: e, onChange: n }) {
-	let r = (t, r) => n({ text: {
-		...e.text,
-		[t]: r
+function F({ wording: t, onChange: r }) {
+	let i = (e, n) => r({ text: {
+		...t.text,
+		[e]: n
 	} });
-	return j(ee, { children: [
-		Object.entries(e.text).map(([e, n]) => j(t, {
+	return u(n, { children: [
+		Object.entries(t.text).map(([t, n]) => u(e, {
 			lines: 4,
-			label: e ? N("text.in", { language: O(e) }) : N("text"),
+			label: t ? N("text.in", { language: E(t) }) : N("text"),
 			value: n,
-			onInput: ({ currentTarget: t }) => r(e, t.value)
-		}, e)),
-		j("div", {
+			onInput: ({ currentTarget: e }) => i(t, e.value)
+		}, t)),
+		u("div", {
 			class: "row wraps",
-			children: [j("select", {
+			children: [u("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
-				children: [j("option", {
+				onChange: ({ currentTarget: e }) => e.value && i(e.value, ""),
+				children: [u("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => j("option", {
+				}), P.filter((e) => !(e in t.text)).map((e) => u("option", {
 					value: e,
-					children: O(e)
+					children: E(e)
 				}, e))]
-			}), j("p", {
+			}), u("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,44 +80,44 @@ function F({ wording: e, onChange: n }) {
 				})
 			})]
 		}),
-		j("div", {
+		u("div", {
 			class: "pair",
-			children: [j(t, {
+			children: [u(e, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
-				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => n({ shortcut: e.value })
-			}), j(t, {
+				value: t.shortcut ?? "",
+				onInput: ({ currentTarget: e }) => r({ shortcut: e.value })
+			}), u(e, {
 				label: N("category"),
 				hint: N("optional"),
-				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => n({ category: e.value })
+				value: t.category ?? "",
+				onInput: ({ currentTarget: e }) => r({ category: e.value })
 			})]
 		}),
-		j(I, {
-			wording: e,
-			onChange: n
+		u(I, {
+			wording: t,
+			onChange: r
 		})
 	] });
 }
-function I({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(T.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return j("fieldset", { children: [j("legend", { children: [
-		j("b", { children: N("units") }),
+function I({ wording: { units: e = [] }, onChange: n }) {
+	let r = new Map(t.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
+	return u("fieldset", { children: [u("legend", { children: [
+		u("b", { children: N("units") }),
 		" ",
-		a.value && j("span", {
+		f.value && u("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), j("div", {
+	] }), u("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => j("label", {
+		children: [...new Set([...r.keys(), ...e])].map((t) => u("label", {
 			class: "row",
-			children: [j("input", {
+			children: [u("input", {
 				type: "checkbox",
 				checked: e.includes(t),
-				onChange: () => r(t)
-			}), n.get(t) || t]
+				onChange: () => i(t)
+			}), r.get(t) || t]
 		}, t))
 	})] });
 }
@@ -154,7 +154,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
 	constructor(e) {
-		R(this, K), m(this, "entries", n(null)), m(this, "drafts", n(new Map())), z(this, G, void 0), V(G, this, new o("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+		R(this, K), s(this, "entries", C(null)), s(this, "drafts", C(new Map())), z(this, G, void 0), V(G, this, new g("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,17 +164,17 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await d("GET /v1/responses/entries", {});
+		let e = await i("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
-	async change(t, n, r) {
-		for (let i = 0;; i += 1) try {
+	async change(e, t, n) {
+		for (let r = 0;; r += 1) try {
 			await this.load();
-			let e = W(this.entry(t)?.wording ?? null);
-			return e === W(r) || e === W(n) && (await B(K, this, J).call(this, t, r), !0);
-		} catch (t) {
-			if (!(t instanceof p && (t.retryable || t.code === "version_conflict")) || i + 1 >= U) throw t;
-			await E(e(i));
+			let r = W(this.entry(e)?.wording ?? null);
+			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
+		} catch (e) {
+			if (!(e instanceof h && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
+			await A(S(r));
 		}
 	}
 };
@@ -182,13 +182,13 @@ async function J(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
-	}, i = {
+	}, a = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? d("PUT /v1/responses/entries", {
-		...i,
+	}, { version: o } = await (t ? i("PUT /v1/responses/entries", {
+		...a,
 		body: t
-	}) : d("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : i("DELETE /v1/responses/entries", a)), s = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -197,14 +197,14 @@ async function J(e, t) {
 		wording: t
 	}] : [];
 	this.entries.value = {
-		version: a,
-		responses: [...r.filter((t) => t.name !== e), ...o]
+		version: o,
+		responses: [...r.filter((t) => t.name !== e), ...s]
 	};
 }
 // src/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof p)) throw e;
-	return e.code === "malformed_field" ? x(e.message) : c(e.details);
+	if (!(e instanceof h)) throw e;
+	return e.code === "malformed_field" ? v(e.message) : c(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,62 +214,62 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: T.value?.units.map(({ unit: e }) => e) ?? [],
+	units: t.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function Q({ library: e, name: t, open: n, saved: r }, i, o) {
-	if (o && Object.keys(o.text).length === 0) return N("text.needed");
-	if (o && !o.units?.length && !a.value) return N("units.needed");
-	let s = t === "" ? i.name.trim() : t;
-	if (await e.change(s, i.from, o)) return e.keep(t, null), r.value = s, n.value === t && (n.value = o && s), "";
-	if (t === "") return N("name.taken", { name: s });
-	let c = e.entry(t)?.wording ?? null;
+async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return N("text.needed");
+	if (a && !a.units?.length && !f.value) return N("units.needed");
+	let o = t === "" ? i.name.trim() : t;
+	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
+	if (t === "") return N("name.taken", { name: o });
+	let s = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
-		from: c
-	}), c ? N("changed", { text: Object.values(c.text).join(" · ") }) : N("deleted");
+		from: s
+	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
-function te(e) {
-	let { library: n, name: r, open: i, saved: a } = e, [o, s] = [n.entry(r), n.drafts.value.get(r)], c = s ?? {
+function te(t) {
+	let { library: n, name: r, open: i, saved: a } = t, [o, s] = [n.entry(r), n.drafts.value.get(r)], c = s ?? {
 		name: r,
 		wording: o?.wording ?? Z(),
 		from: o?.wording ?? null
-	}, [d, f, p] = [
-		A(""),
-		A(!1),
-		A(!1)
-	], m = (e) => {
-		d.value = "", a.value = null, n.keep(r, e);
-	}, h = async (t) => {
-		f.value ||= (f.value = !0, d.value = await Q(e, c, t).catch(Y), !1);
-	}, g = () => {
-		p.value && h(null), p.value = !p.value;
-	}, _ = o?.editable === !1;
-	return j("form", {
-		"aria-busy": f,
+	}, [f, m, h] = [
+		l(""),
+		l(!1),
+		l(!1)
+	], g = (e) => {
+		f.value = "", a.value = null, n.keep(r, e);
+	}, _ = async (e) => {
+		m.value ||= (m.value = !0, f.value = await Q(t, c, e).catch(Y), !1);
+	}, v = () => {
+		h.value && _(null), h.value = !h.value;
+	}, y = o?.editable === !1;
+	return u("form", {
+		"aria-busy": m,
 		onSubmit: (e) => {
-			e.preventDefault(), h(X(c.wording));
+			e.preventDefault(), _(X(c.wording));
 		},
 		children: [
-			j("div", {
+			u("div", {
 				class: "row",
 				children: [
-					j("h2", {
+					u("h2", {
 						class: "grow cut",
 						dir: "auto",
 						children: r || N("new")
 					}),
-					o?.has_content && j("span", {
+					o?.has_content && u("span", {
 						class: "chip",
-						children: [j(k, {}), N("content")]
+						children: [u(D, {}), N("content")]
 					}),
-					o?.file && j("span", {
+					o?.file && u("span", {
 						class: "chip",
-						children: [j(u, {}), o.file]
+						children: [u(p, {}), o.file]
 					}),
-					j(w, {
+					u(w, {
 						bare: !0,
-						icon: l,
+						icon: d,
 						iconLabel: N("back"),
 						onClick: () => {
 							i.value = null;
@@ -277,19 +277,19 @@ function te(e) {
 					})
 				]
 			}),
-			j("fieldset", {
-				disabled: _ || f.value,
-				children: [r === "" && j(t, {
+			u("fieldset", {
+				disabled: y || m.value,
+				children: [r === "" && u(e, {
 					label: N("name"),
 					required: !0,
 					value: c.name,
-					onInput: ({ currentTarget: e }) => m({
+					onInput: ({ currentTarget: e }) => g({
 						...c,
 						name: e.value
 					})
-				}), j(F, {
+				}), u(F, {
 					wording: c.wording,
-					onChange: (e) => m({
+					onChange: (e) => g({
 						...c,
 						wording: {
 							...c.wording,
@@ -298,36 +298,36 @@ function te(e) {
 					})
 				})]
 			}),
-			d.value && j("p", {
+			f.value && u("p", {
 				class: "refusal",
 				role: "alert",
-				children: d
+				children: f
 			}),
-			_ ? j("p", {
+			y ? u("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : j("div", {
+			}) : u("div", {
 				class: "row wraps",
 				children: [
-					j(w, {
+					u(w, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					s && j(w, {
+					s && u(w, {
 						bare: !0,
-						onClick: () => m(null),
+						onClick: () => g(null),
 						children: N("discard")
 					}),
-					j("span", {
+					u("span", {
 						class: "grow soft",
 						role: "status",
 						children: a.value === r && N("saved")
 					}),
-					o && j(w, {
-						bare: !p.value,
-						onClick: g,
-						children: N(p.value ? "delete.sure" : "delete")
+					o && u(w, {
+						bare: !h.value,
+						onClick: v,
+						children: N(h.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -335,40 +335,40 @@ function te(e) {
 	});
 }
 function ne({ who: e }) {
-	let t = S(() => new q(e.agent), []), n = A([...t.drafts.peek().keys()].at(-1) ?? null), r = A(null), i = A(""), a = async () => {
-		await C(), i.value = await t.load().then(() => "", Y);
-	}, c = S(() => new h(e, {
-		store: new o("sessionStorage", "holdfast.responses."),
+	let t = a(() => new q(e.agent), []), n = l([...t.drafts.peek().keys()].at(-1) ?? null), r = l(null), i = l(""), s = async () => {
+		await o(), i.value = await t.load().then(() => "", Y);
+	}, c = a(() => new _(e, {
+		store: new g("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void a()
+		onConnect: () => void s()
 	}), []);
-	s(() => (c.start(), () => c.stop()), []);
-	let l = t.entries.value;
-	return j(v, {
+	M(() => (c.start(), () => c.stop()), []);
+	let d = t.entries.value;
+	return u(b, {
 		page: "responses",
 		socket: c,
-		status: l && j("span", { children: N("version", { version: l.version }) }),
-		children: j("main", {
+		status: d && u("span", { children: N("version", { version: d.version }) }),
+		children: u("main", {
 			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				j("h1", {
+				u("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				l ? j(ae, {
+				d ? u(ae, {
 					library: t,
 					open: n
-				}) : j("p", {
+				}) : u("p", {
 					class: "empty",
 					role: "alert",
 					children: i
 				}),
-				j("div", {
+				u("div", {
 					class: "leaf",
-					children: l && (n.value === null ? j("p", {
+					children: d && (n.value === null ? u("p", {
 						class: "empty",
 						children: N("choose")
-					}) : j(te, {
+					}) : u(te, {
 						library: t,
 						name: n.value,
 						open: n,
@@ -379,20 +379,20 @@ function ne({ who: e }) {
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => b([
+var re = ({ name: e, wording: t }) => x([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
 function ae({ library: e, open: t }) {
-	let n = A(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
-	return j("div", {
+	let n = l(""), r = x(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
+	return u("div", {
 		class: "entries",
 		children: [
-			j("div", {
+			u("div", {
 				class: "row",
-				children: [j("input", {
+				children: [u("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
@@ -400,40 +400,40 @@ function ae({ library: e, open: t }) {
 					onInput: ({ currentTarget: e }) => {
 						n.value = e.value;
 					}
-				}), j(w, {
-					icon: y,
+				}), u(w, {
+					icon: T,
 					onClick: () => {
 						t.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			i.length === 0 && j("p", {
+			i.length === 0 && u("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			j("ul", { children: i.map(({ name: n, wording: r }) => j("li", { children: j("button", {
+			u("ul", { children: i.map(({ name: n, wording: r }) => u("li", { children: u("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [j("span", {
+				children: [u("span", {
 					class: "row",
 					children: [
-						j("b", {
+						u("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && j("kbd", { children: ["/", r.shortcut] }),
-						j("span", { class: "grow" }),
-						j("span", {
+						r.shortcut && u("kbd", { children: ["/", r.shortcut] }),
+						u("span", { class: "grow" }),
+						u("span", {
 							class: "soft small-text cut",
 							children: e.drafts.value.has(n) ? N("unsaved") : r.category
 						})
 					]
-				}), j("span", {
+				}), u("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
@@ -444,11 +444,11 @@ function ae({ library: e, open: t }) {
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await i(navigator.languages, g), $ && r(j(
+await j(navigator.languages, k), $ && m(u(
 	// src/responses/Responses.tsx
 	function() {
-		let e = f.value;
-		return e ? j(ne, { who: e }, e.agent) : j(D, {});
+		let e = r.value;
+		return e ? u(ne, { who: e }, e.agent) : u(O, {});
 	},
 	{}
 ), $);

@@ -1,4 +1,4 @@
-import { Bn as e, Cn as t, Jt as n, Mt as r, Rn as i, Sn as a, T as o, Vt as s, Wt as c, a as l, an as u, dn as d, i as f, jn as p, jt as m, kt as h, n as g, o as _, s as v, t as y, tn as b, w as x, wn as S, wt as C, xt as w, zn as T } from "./shared.js";
+import { At as e, Bn as t, Cn as n, Gt as r, Ht as i, Mn as a, Mt as o, Nt as s, St as c, T as l, Tn as u, Tt as d, Vn as f, Yt as p, a as m, fn as h, i as g, n as _, nn as v, o as y, on as b, s as x, t as S, w as C, wn as w, zn as T } from "./shared.js";
 import { c as E, m as D, n as O, p as k, t as A } from "./board.js";
 // src/watch/wall/nightly.ts
 var j = 4, M = 432e5, N = (e, t) => t.getHours() === j && t.getTime() - e > M;
@@ -10,45 +10,45 @@ function P(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: y(r.map((e) => e.service_level_target / 100)),
+		target: S(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var F = (e, t) => e.toLocaleString(a.value, {
+var F = (e, t) => e.toLocaleString(n.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
 function I({ queues: e }) {
-	let t = P(e), { target: n, asaMs: r } = t, i = (e) => C("div", {
+	let t = P(e), { target: r, asaMs: i } = t, a = (e) => d("div", {
 		"data-metric": e,
-		children: [C("dt", { children: D(`today.${e}`) }), C("dd", { children: t[e].toLocaleString(a.value) })]
+		children: [d("dt", { children: D(`today.${e}`) }), d("dd", { children: t[e].toLocaleString(n.value) })]
 	});
-	return C("section", {
+	return d("section", {
 		class: "card today",
-		children: [C("h2", { children: D("today.title") }), C("dl", { children: [
-			i("offered"),
-			i("answered"),
-			i("abandoned"),
-			C("div", {
+		children: [d("h2", { children: D("today.title") }), d("dl", { children: [
+			a("offered"),
+			a("answered"),
+			a("abandoned"),
+			d("div", {
 				"data-metric": "service_level",
-				children: [C("dt", { children: n === null ? D("today.level") : D("today.levelTarget", { target: F(n, 0) }) }), C("dd", { children: C(L, { queues: e }) })]
+				children: [d("dt", { children: r === null ? D("today.level") : D("today.levelTarget", { target: F(r, 0) }) }), d("dd", { children: d(L, { queues: e }) })]
 			}),
-			C("div", {
+			d("div", {
 				"data-metric": "asa",
-				children: [C("dt", { children: D("today.asa") }), C("dd", { children: r === null ? "–" : d(Math.round(r / 1e3)) })]
+				children: [d("dt", { children: D("today.asa") }), d("dd", { children: i === null ? "–" : h(Math.round(i / 1e3)) })]
 			})
 		] })]
 	});
 }
 function L({ queues: e }) {
-	let { serviceLevel: t, target: n } = P(e), r = g(t, n);
-	return C("span", {
+	let { serviceLevel: t, target: n } = P(e), r = _(t, n);
+	return d("span", {
 		class: `time ${r}`,
 		children: [
-			r && C(w, {}),
+			r && d(c, {}),
 			t === null ? "–" : F(t, 1),
-			r && C("span", {
+			r && d("span", {
 				class: "unseen",
 				children: [", ", D("today.missed")]
 			})
@@ -57,30 +57,30 @@ function L({ queues: e }) {
 }
 // src/watch/wall/Wall.tsx
 var R = 8;
-function z({ who: e }) {
-	let t = S(null), r = p(() => {
-		let r = new l(e, {
-			store: new n("sessionStorage", "holdfast.wall."),
+function z({ who: t }) {
+	let n = u(null), r = a(() => {
+		let e = new m(t, {
+			store: new p("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (t.value = e.board);
+				e.board && (n.value = e.board);
 			},
 			onConnect: () => {
-				m(), r.send({
+				o(), e.send({
 					op: "follow",
-					id: b(),
+					id: v(),
 					what: "board"
 				});
 			}
 		});
-		return r;
+		return e;
 	}, []);
-	i(() => {
+	T(() => {
 		r.start();
 		let e = [
-			o(() => r.lastReceivedAt),
+			l(() => r.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					N(e, new Date()) && await s("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					N(e, new Date()) && await i("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -96,112 +96,112 @@ function z({ who: e }) {
 			for (let t of e) t();
 		};
 	}, []);
-	let a = f.value.unit ?? "", c = h.value?.units.find((e) => e.unit === a)?.title || a;
-	return C("main", {
-		class: `wall ${x.value ? "" : "lost"}`,
+	let s = g.value.unit ?? "", c = e.value?.units.find((e) => e.unit === s)?.title || s;
+	return d("main", {
+		class: `wall ${C.value ? "" : "lost"}`,
 		children: [
-			C("h1", {
+			d("h1", {
 				class: "unseen",
 				children: D("wall.title")
 			}),
-			t.value ? C(B, { board: A(t.value, a) }) : C("p", {
+			n.value ? d(B, { board: A(n.value, s) }) : d("p", {
 				role: "status",
 				children: D("board.waits")
 			}),
-			C("footer", { children: [
-				C(v, {}),
-				C("span", { class: "grow" }),
-				C("span", { children: c || D("wall.everything") })
+			d("footer", { children: [
+				d(x, {}),
+				d("span", { class: "grow" }),
+				d("span", { children: c || D("wall.everything") })
 			] })
 		]
 	});
 }
 function B({ board: e }) {
-	let t = e.today?.queues;
-	return C(T, { children: [
-		C(O, {
+	let n = e.today?.queues;
+	return d(t, { children: [
+		d(O, {
 			board: e,
 			trend: {}
 		}),
-		t && C(I, { queues: t }),
-		C("section", {
+		n && d(I, { queues: n }),
+		d("section", {
 			class: "card",
-			children: C("table", { children: [C("thead", { children: C("tr", { children: [
-				C("th", {
+			children: d("table", { children: [d("thead", { children: d("tr", { children: [
+				d("th", {
 					scope: "col",
 					children: D("queues.name")
 				}),
-				C("th", {
+				d("th", {
 					scope: "col",
 					class: "n",
 					children: D("queues.line")
 				}),
-				C("th", {
+				d("th", {
 					scope: "col",
 					class: "n",
 					children: D("queues.longest")
 				}),
-				C("th", {
+				d("th", {
 					scope: "col",
 					class: "n",
 					children: D("queues.room")
 				}),
-				t && C(T, { children: [C("th", {
+				n && d(t, { children: [d("th", {
 					scope: "col",
 					class: "n",
 					children: D("today.queueOffered")
-				}), C("th", {
+				}), d("th", {
 					scope: "col",
 					class: "n",
 					children: D("today.queueLevel")
 				})] })
-			] }) }), C("tbody", { children: k(e.queues).slice(0, R).map((e) => C(V, {
+			] }) }), d("tbody", { children: k(e.queues).slice(0, R).map((e) => d(V, {
 				row: e,
-				today: t?.filter(({ queue: t }) => t === e.queue)
+				today: n?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function V({ row: { queue: e, waiting: t, longest_since: n, ready: i }, today: a }) {
-	let o = E(n);
-	return C("tr", {
+function V({ row: { queue: e, waiting: n, longest_since: r, ready: i }, today: a }) {
+	let o = E(r);
+	return d("tr", {
 		class: o.heat,
 		children: [
-			C("th", {
+			d("th", {
 				scope: "row",
-				children: [C("span", {
+				children: [d("span", {
 					class: `tide ${o.heat}`,
 					style: { "--t": o.part }
-				}), C("span", {
+				}), d("span", {
 					dir: "auto",
-					children: r(e)
+					children: s(e)
 				})]
 			}),
-			C("td", {
+			d("td", {
 				class: "n",
-				children: t
+				children: n
 			}),
-			C("td", {
+			d("td", {
 				class: "n time",
-				children: n ? d(o.seconds) : "–"
+				children: r ? h(o.seconds) : "–"
 			}),
-			C("td", {
-				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
+			d("td", {
+				class: `n ${n > 0 && i === 0 ? "bad" : ""}`,
 				children: i
 			}),
-			a && C(T, { children: [C("td", {
+			a && d(t, { children: [d("td", {
 				class: "n",
 				children: a[0]?.offered ?? 0
-			}), C("td", {
+			}), d("td", {
 				class: "n",
-				children: C(L, { queues: a })
+				children: d(L, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var H = document.getElementById("page");
-await t(navigator.languages, u), H && e(C(function() {
-	let e = c.value;
-	return e ? C(z, { who: e }, e.agent) : C(_, {});
+await w(navigator.languages, b), H && f(d(function() {
+	let e = r.value;
+	return e ? d(z, { who: e }, e.agent) : d(y, {});
 }, {}), H);

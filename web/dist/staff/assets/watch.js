@@ -1,71 +1,71 @@
-import { A as e, An as t, At as n, Bn as r, Cn as i, D as a, E as o, Ft as s, Gt as c, It as l, Jt as u, Mt as d, On as f, Pn as p, Q as m, Rn as h, S as g, Tn as _, Tt as v, U as y, Ut as ee, Vt as te, Wt as ne, X as re, Y as ie, Yt as ae, Zt as b, a as oe, an as se, c as ce, dn as x, dt as le, f as S, ft as ue, i as C, jn as de, jt as w, k as T, kn as E, kt as D, l as et, o as tt, r as O, rt as k, sn as nt, tn as A, u as j, vn as M, wn as N, wt as P, x as rt, xn as F, xt as it, y as at, zn as I } from "./shared.js";
-import { C as ot, D as st, a as ct, g as lt, k as L, m as ut, r as dt, w as en } from "./talk.js";
-import { a as tn, c as R, d as nn, f as z, i as rn, l as an, m as B, n as on, o as V, p as sn, r as cn, s as ln, t as un, u as dn } from "./board.js";
-import { n as er, t as tr, v as H } from "./channels.js";
+import { A as e, An as t, At as n, Bn as r, D as i, E as a, En as o, Et as s, Fn as c, Gt as l, Ht as u, It as d, Kt as f, Lt as p, Mn as m, Mt as h, Nt as g, Q as ee, Qt as _, S as v, Sn as y, St as te, Tn as b, Tt as x, U as S, Vn as ne, Wt as re, X as ie, Xt as ae, Y as oe, Yt as se, a as ce, c as le, cn as ue, f as C, fn as w, ft as de, i as T, it as E, jn as D, jt as O, k, kn as A, l as et, nn as j, o as tt, on as nt, pt as rt, r as M, u as N, wn as it, x as at, y as ot, yn as P, zn as F } from "./shared.js";
+import { C as st, D as ct, a as lt, g as ut, k as I, m as dt, r as en, w as tn } from "./talk.js";
+import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
+import { n as tr, t as nr, v as V } from "./channels.js";
 // src/watch/board/Routing.tsx
-var nr = 3e3;
-function rr({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: i } = rt(() => te("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(o.value / nr)), { value: a } = r, s = i.value ? at(i.value) : "";
-	return P(st, {
-		title: B("routing.title", { name: F(t) }),
+var rr = 3e3;
+function ir({ session: e, name: t, onClose: n }) {
+	let { data: r, problem: i } = at(() => u("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(a.value / rr)), { value: o } = r, s = i.value ? ot(i.value) : "";
+	return x(ct, {
+		title: z("routing.title", { name: y(t) }),
 		error: s,
 		onClose: n,
 		children: [
-			!a && !s && P("p", {
+			!o && !s && x("p", {
 				class: "soft",
-				children: B("board.waits")
+				children: z("board.waits")
 			}),
-			a?.waiting && P(ir, { wait: a.waiting }),
-			a && a.decisions.length > 0 && P("section", {
+			o?.waiting && x(ar, { wait: o.waiting }),
+			o && o.decisions.length > 0 && x("section", {
 				class: "routing",
-				children: [P("h3", { children: B("routing.whyAgent") }), a.decisions.toReversed().map((e) => P(ar, { decision: e }, e.seq))]
+				children: [x("h3", { children: z("routing.whyAgent") }), o.decisions.toReversed().map((e) => x(or, { decision: e }, e.seq))]
 			}),
-			a && !a.waiting && a.decisions.length === 0 && P("p", { children: B("routing.none") })
+			o && !o.waiting && o.decisions.length === 0 && x("p", { children: z("routing.none") })
 		]
 	});
 }
-var U = ({ queue: e, skills: t }) => {
-	let n = l(t);
-	return F(n ? `${d(e)} (${n})` : d(e));
+var H = ({ queue: e, skills: t }) => {
+	let n = p(t);
+	return y(n ? `${g(e)} (${n})` : g(e));
 };
-function ir({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return P("section", {
+function ar({ wait: e }) {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return x("section", {
 		class: "routing",
 		children: [
-			P("h3", { children: B("routing.whyWaiting") }),
-			P("p", { children: [
-				B("routing.position", {
+			x("h3", { children: z("routing.whyWaiting") }),
+			x("p", { children: [
+				z("routing.position", {
 					position: t,
-					queue: F(d(n))
+					queue: y(g(n))
 				}),
 				" ",
-				r !== null && B("routing.estimate", { time: x(r) })
+				r !== null && z("routing.estimate", { time: w(r) })
 			] }),
-			i?.agent && P("p", { children: B("routing.prefers", {
-				name: F(v(i.agent)),
-				time: x(i.remaining_s)
+			i?.agent && x("p", { children: z("routing.prefers", {
+				name: y(s(i.agent)),
+				time: w(i.remaining_s)
 			}) }),
-			P("p", { children: [
-				B("routing.targets", { targets: s.map(U).join(", ") }),
+			x("p", { children: [
+				z("routing.targets", { targets: c.map(H).join(", ") }),
 				" ",
-				a && B("routing.next", {
-					target: U(a.tier),
-					time: x(a.in_s)
+				a && z("routing.next", {
+					target: H(a.tier),
+					time: w(a.in_s)
 				})
 			] }),
-			P("p", { children: P("b", { children: o ? B("routing.eligible", {
+			x("p", { children: x("b", { children: o ? z("routing.eligible", {
 				eligible: e.eligible,
 				signedIn: o
-			}) : B("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => P("p", {
+			}) : z("routing.nobody") }) }),
+			e.excluded.map(({ cause: e, agents: t }) => x("p", {
 				class: "row",
 				children: [
-					P("span", {
+					x("span", {
 						class: "grow",
-						children: B(`cause.${e}`)
+						children: z(`cause.${e}`)
 					}),
-					P("span", {
+					x("span", {
 						class: "full",
 						style: { "--t": t / o }
 					}),
@@ -75,99 +75,99 @@ function ir({ wait: e }) {
 		]
 	});
 }
-function ar({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = l(a?.levels), u = a?.tier ? [
-		B("routing.chosen", {
+function or({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: c } = e, l = p(a?.levels), u = a?.tier ? [
+		z("routing.chosen", {
 			count: a.eligible,
-			idle: x(a.idle_s)
+			idle: w(a.idle_s)
 		}),
-		c && B("routing.skills", { skills: c }),
-		B("routing.tier", {
+		l && z("routing.skills", { skills: l }),
+		z("routing.tier", {
 			tier: a.tier,
-			queue: F(d(r)),
+			queue: y(g(r)),
 			ahead: a.ahead
 		}),
-		o && B("routing.runnerUp", { name: F(v(o)) })
-	] : [B(a ? "routing.preferred" : "routing.unknown")];
-	return P("div", {
+		o && z("routing.runnerUp", { name: y(s(o)) })
+	] : [z(a ? "routing.preferred" : "routing.unknown")];
+	return x("div", {
 		class: "decision",
 		children: [
-			P("p", {
+			x("p", {
 				class: "row",
-				children: [P("b", {
+				children: [x("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: v(n ?? "")
-				}), P("span", {
+					children: s(n ?? "")
+				}), x("span", {
 					class: "soft",
 					children: [
-						B(`outcome.${i}`),
+						z(`outcome.${i}`),
 						", ",
-						nt(Date.parse(t))
+						ue(Date.parse(t))
 					]
 				})]
 			}),
-			P("p", { children: u.filter(Boolean).join(" ") }),
-			s.map((e) => P("p", {
+			x("p", { children: u.filter(Boolean).join(" ") }),
+			c.map((e) => x("p", {
 				class: "soft",
-				children: B("routing.skipped", {
-					name: F(v(e.agent ?? "")),
-					cause: B(`cause.${e.cause}`)
+				children: z("routing.skipped", {
+					name: y(s(e.agent ?? "")),
+					cause: z(`cause.${e.cause}`)
 				})
 			}, e.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
-function or({ supervisor: e }) {
+function sr({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? P(rr, {
+	return t ? t.what === "routing" ? x(ir, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? P(cr, {
+	}) : t.what === "hand" ? x(lr, {
 		asks: t,
 		supervisor: e
-	}, t.session) : P(lr, {
+	}, t.session) : x(ur, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function sr() {
-	let e = D.value?.queues ?? [], t = D.value?.agents ?? [];
+function cr() {
+	let e = n.value?.queues ?? [], t = n.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: d(e),
-		group: B("hand.queue")
+		label: g(e),
+		group: z("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(d).join(", "),
-		group: B("hand.colleague")
+		hint: n.map(g).join(", "),
+		group: z("hand.colleague")
 	}))];
 }
-function cr({ asks: { session: t, name: n }, supervisor: r }) {
-	let i = N(""), a = N(""), o = sr(), s = () => r.dialog.value = null, c = (e) => {
-		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), c = ct(o, i);
+function lr({ asks: { session: t, name: n }, supervisor: r }) {
+	let i = b(""), a = b(""), o = cr(), s = () => r.dialog.value = null, c = (e) => {
+		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), c = lt(o, i);
 		if (!c) {
-			a.value = B("hand.unknown", { name: F(i) });
+			a.value = z("hand.unknown", { name: y(i) });
 			return;
 		}
 		let [l = "", u = ""] = c.value.split(/ (.*)/s);
 		s(), r.transfer(t, l === "agent" ? { agent: u } : { queue: u }, c.label, String(n.get("word") ?? "").trim());
-	}, l = B("hand.title", { name: F(n) });
-	return P(L, {
+	}, l = z("hand.title", { name: y(n) });
+	return x(I, {
 		label: l,
 		class: "ask",
 		onClose: s,
-		children: P("form", {
+		children: x("form", {
 			onSubmit: (e) => {
 				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				P("h2", { children: l }),
-				P(dt, {
+				x("h2", { children: l }),
+				x(en, {
 					name: "target",
-					label: B("hand.to"),
+					label: z("hand.to"),
 					choices: o,
 					text: i.value,
 					onText: (e) => {
@@ -175,48 +175,48 @@ function cr({ asks: { session: t, name: n }, supervisor: r }) {
 					},
 					trouble: a.value
 				}),
-				P(e, {
-					label: B("hand.note"),
+				x(e, {
+					label: z("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				P("div", {
+				x("div", {
 					class: "row",
-					children: [P(T, {
+					children: [x(k, {
 						type: "submit",
 						primary: !0,
-						children: B("hand.go")
-					}), P(T, {
+						children: z("hand.go")
+					}), x(k, {
 						onClick: s,
-						children: B("dialog.cancel")
+						children: z("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function lr({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = () => n.dialog.value = null, i = B("close.title", { name: F(t) });
-	return P(L, {
+function ur({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = () => n.dialog.value = null, i = z("close.title", { name: y(t) });
+	return x(I, {
 		label: i,
 		class: "ask",
 		onClose: r,
-		children: P("form", {
+		children: x("form", {
 			onSubmit: (t) => {
 				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				P("h2", { children: i }),
-				P("p", { children: B("close.what") }),
-				P("div", {
+				x("h2", { children: i }),
+				x("p", { children: z("close.what") }),
+				x("div", {
 					class: "row",
-					children: [P(T, {
+					children: [x(k, {
 						type: "submit",
 						primary: !0,
-						children: B("act.close")
-					}), P(T, {
+						children: z("act.close")
+					}), x(k, {
 						onClick: r,
-						children: B("dialog.cancel")
+						children: z("dialog.cancel")
 					})]
 				})
 			]
@@ -224,33 +224,33 @@ function lr({ asks: { session: e, name: t }, supervisor: n }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function W({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...dn(e)].filter(([, e]) => e.length > 0);
-	return P("section", {
+function U({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
+	return x("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			P("h2", {
+			x("h2", {
 				id: "agents",
 				children: [
-					B("agents.title"),
+					z("agents.title"),
 					" ",
-					P("span", { children: B("agents.signedIn", { count: n }) })
+					x("span", { children: z("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && P("p", {
+			r.length === 0 && x("p", {
 				class: "none",
-				children: B("agents.none")
+				children: z("agents.none")
 			}),
-			r.map(([e, n]) => P("div", {
+			r.map(([e, n]) => x("div", {
 				class: "group",
-				children: [P("h3", { children: [
-					B(`agents.${e}`),
+				children: [x("h3", { children: [
+					z(`agents.${e}`),
 					" ",
-					P("span", { children: n.length })
-				] }), P("ul", {
+					x("span", { children: n.length })
+				] }), x("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => P(ur, {
+					children: n.map((n) => x(dr, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -260,83 +260,83 @@ function W({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function ur({ row: e, group: t, supervisor: r }) {
-	let { agent: i, nick: o, busy: s, capacity: c, reason: u, since: d } = e, f = r.followed.value.includes(i), p = F(o), m = nn(e), h = e.state === "ready" ? "not_ready" : "ready", g = l(e.skills);
-	return P("li", { children: [
-		P("button", {
+function dr({ row: e, group: t, supervisor: n }) {
+	let { agent: r, nick: a, busy: o, capacity: s, reason: c, since: l } = e, u = n.followed.value.includes(r), d = y(a), f = rn(e), m = e.state === "ready" ? "not_ready" : "ready", h = p(e.skills);
+	return x("li", { children: [
+		x("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": f,
-			title: B(f ? "agents.unfollow" : "agents.follow", { name: p }),
-			onClick: () => f ? r.unfollow(i) : r.follow(i),
-			children: [P("span", {
+			"aria-pressed": u,
+			title: z(u ? "agents.unfollow" : "agents.follow", { name: d }),
+			onClick: () => u ? n.unfollow(r) : n.follow(r),
+			children: [x("span", {
 				class: "cut",
 				dir: "auto",
-				children: o
-			}), P(ie, { size: "small" })]
+				children: a
+			}), x(oe, { size: "small" })]
 		}),
-		t === "look" && P("span", {
+		t === "look" && x("span", {
 			class: "soft cut grow",
-			children: B("agents.lost", { count: s })
+			children: z("agents.lost", { count: o })
 		}),
-		t === "away" && P("span", {
+		t === "away" && x("span", {
 			class: "soft cut grow",
-			children: u === "no_answer" ? B("agents.noAnswer") : u
+			children: c === "no_answer" ? z("agents.noAnswer") : c
 		}),
-		t === "away" && m === 0 ? P("span", {
+		t === "away" && f === 0 ? x("span", {
 			class: "end soft",
-			children: d ? x(a(d)) : ""
-		}) : P("button", {
+			children: l ? w(i(l)) : ""
+		}) : x("button", {
 			type: "button",
 			class: "load end",
-			title: B("agents.listOf", { name: p }),
-			onClick: () => O({ agent: i }),
-			children: [P("span", {
+			title: z("agents.listOf", { name: d }),
+			onClick: () => M({ agent: r }),
+			children: [x("span", {
 				class: "full",
-				style: { "--t": c ? Math.min(1, m / c) : 1 }
-			}), B("agents.load", {
-				busy: m,
-				capacity: c
+				style: { "--t": s ? Math.min(1, f / s) : 1 }
+			}), z("agents.load", {
+				busy: f,
+				capacity: s
 			})]
 		}),
-		t !== "look" && n() && P(S, {
-			label: B("agents.actions", { name: p }),
-			icon: k,
-			children: [g && P("p", {
+		t !== "look" && O() && x(C, {
+			label: z("agents.actions", { name: d }),
+			icon: E,
+			children: [h && x("p", {
 				class: "soft",
-				children: B("routing.skills", { skills: g })
-			}), P(T, {
+				children: z("routing.skills", { skills: h })
+			}), x(k, {
 				bare: !0,
-				onClick: () => void r.setAgentState(i, p, h),
-				children: B(`agents.${h}`)
+				onClick: () => void n.setAgentState(r, d, m),
+				children: z(`agents.${m}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function dr({ board: e }) {
-	let t = z(e).filter(({ overdue: e }) => e).length;
-	return P("div", {
+function ei({ board: e }) {
+	let t = R(e).filter(({ overdue: e }) => e).length;
+	return x("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
-		children: [t > 0 && P("span", {
+		children: [t > 0 && x("span", {
 			class: "grow",
-			children: B("overdue.count", { count: t })
-		}), t > 0 && C.value.state !== "overdue" && P(T, {
+			children: z("overdue.count", { count: t })
+		}), t > 0 && T.value.state !== "overdue" && x(k, {
 			small: !0,
-			onClick: () => O({
+			onClick: () => M({
 				state: "overdue",
 				queue: "",
 				service: "",
 				agent: "",
 				text: ""
 			}),
-			children: B("overdue.show")
+			children: z("overdue.show")
 		})]
 	});
 }
 // src/watch/board/still.ts
-function ei(e, t, n) {
+function ti(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -349,20 +349,20 @@ function ei(e, t, n) {
 		gone: !1
 	}))];
 }
-function G(e, t, n = "") {
-	let r = N(!1), i = p(e), a = p(n), o = a.current === n;
+function W(e, t, n = "") {
+	let r = b(!1), i = c(e), a = c(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? ei(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
 	i.current = s.map(({ row: e }) => e);
-	let c = (e) => () => r.value = e;
+	let l = (e) => () => r.value = e;
 	return {
 		list: s,
 		hands: {
-			onPointerEnter: c(!0),
-			onPointerLeave: c(!1),
+			onPointerEnter: l(!0),
+			onPointerLeave: l(!1),
 			onFocusIn: ({ target: e }) => {
 				e.matches(":focus-visible") && (r.value = !0);
 			},
@@ -374,7 +374,7 @@ function G(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var K = 50, ti = [
+var G = 50, ni = [
 	"",
 	"late",
 	"overdue",
@@ -382,364 +382,364 @@ var K = 50, ti = [
 	"open",
 	"after"
 ];
-function ni({ supervisor: e, board: t }) {
-	let n = N(K), r = C.value, i = an(z(t), r, {
-		late: o.value - V.value * 1e3,
-		unitOf: (e) => D.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: v
-	}), { list: a, hands: s } = G(i, ({ session: e }) => e, JSON.stringify(r)), c = [
+function ri({ supervisor: e, board: t }) {
+	let r = b(G), i = T.value, o = on(R(t), i, {
+		late: a.value - B.value * 1e3,
+		unitOf: (e) => n.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: s
+	}), { list: c, hands: l } = W(o, ({ session: e }) => e, JSON.stringify(i)), u = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), l = t.more.waiting + t.more.open;
-	return P("section", {
+	].some((e) => i[e]), d = t.more.waiting + t.more.open;
+	return x("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			P("h2", {
+			x("h2", {
 				id: "people",
 				children: [
-					B("people.title"),
+					z("people.title"),
 					" ",
-					P("span", { children: [
-						B("people.count", { count: i.length }),
+					x("span", { children: [
+						z("people.count", { count: o.length }),
 						" ",
-						l > 0 && B("people.more", { count: l })
+						d > 0 && z("people.more", { count: d })
 					] })
 				]
 			}),
-			P(ri, { board: t }),
-			a.length === 0 ? P("p", {
+			x(ii, { board: t }),
+			c.length === 0 ? x("p", {
 				class: "none",
 				children: [
-					B(c ? "people.noneFound" : "people.none"),
+					z(u ? "people.noneFound" : "people.none"),
 					" ",
-					c && P(T, {
+					u && x(k, {
 						small: !0,
-						onClick: () => O({
+						onClick: () => M({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: B("people.clear")
+						children: z("people.clear")
 					})
 				]
-			}) : P("table", {
+			}) : x("table", {
 				class: "waits",
-				...s,
-				children: [P("thead", { children: P("tr", { children: [
+				...l,
+				children: [x("thead", { children: x("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => P("th", {
+				].map((e) => x("th", {
 					scope: "col",
 					class: e,
-					children: P("span", {
+					children: x("span", {
 						class: "unseen",
-						children: B(`people.${e}`)
+						children: z(`people.${e}`)
 					})
-				}, e)) }) }), P("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => P(ai, {
+				}, e)) }) }), x("tbody", { children: c.slice(0, r.value).map(({ row: t, gone: n }) => x(oi, {
 					row: t,
 					gone: n,
 					supervisor: e
 				}, t.session)) })]
 			}),
-			a.length > n.value && P(T, {
+			c.length > r.value && x(k, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => n.value += K,
-				children: B("people.rest", { count: Math.min(K, a.length - n.value) })
+				onClick: () => r.value += G,
+				children: z("people.rest", { count: Math.min(G, c.length - r.value) })
 			})
 		]
 	});
 }
-function ri({ board: e }) {
-	let t = (e) => e === "late" ? B("people.late", { time: x(V.value) }) : B(e ? `people.${e}` : "people.all"), n = D.value?.services ?? [];
-	return P("div", {
+function ii({ board: e }) {
+	let t = (e) => e === "late" ? z("people.late", { time: w(B.value) }) : z(e ? `people.${e}` : "people.all"), r = n.value?.services ?? [];
+	return x("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": B("people.title"),
+		"aria-label": z("people.title"),
 		children: [
-			P("label", {
+			x("label", {
 				class: "find",
-				children: [P(le, {}), P("input", {
+				children: [x(de, {}), x("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: B("people.find"),
-					"aria-label": B("people.find"),
-					value: C.value.text ?? "",
-					onInput: ({ currentTarget: e }) => O({ text: e.value })
+					placeholder: z("people.find"),
+					"aria-label": z("people.find"),
+					value: T.value.text ?? "",
+					onInput: ({ currentTarget: e }) => M({ text: e.value })
 				})]
 			}),
-			P(q, {
+			x(K, {
 				name: "state",
-				label: B("people.state"),
-				all: ti.map((e) => [e, t(e)])
+				label: z("people.state"),
+				all: ni.map((e) => [e, t(e)])
 			}),
-			P(q, {
+			x(K, {
 				name: "queue",
-				label: B("people.queue"),
-				all: [["", B("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, d(e)])]
+				label: z("people.queue"),
+				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, g(e)])]
 			}),
-			n.length > 1 && P(q, {
+			r.length > 1 && x(K, {
 				name: "service",
-				label: B("people.service"),
-				all: [["", B("people.anyService")], ...n.map(({ service: e }) => [e, s(e)])]
+				label: z("people.service"),
+				all: [["", z("people.anyService")], ...r.map(({ service: e }) => [e, d(e)])]
 			}),
-			P(q, {
+			x(K, {
 				name: "agent",
-				label: B("people.agent"),
-				all: [["", B("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: z("people.agent"),
+				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function q({ name: e, label: t, all: n }) {
-	let r = C.value[e] ?? "";
-	return P("select", {
+function K({ name: e, label: t, all: n }) {
+	let r = T.value[e] ?? "";
+	return x("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => O({ [e]: t.value }),
-		children: n.map(([e, t]) => P("option", {
+		onChange: ({ currentTarget: t }) => M({ [e]: t.value }),
+		children: n.map(([e, t]) => x("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ii({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? B("people.inLine", { queue: F(d(t ?? "")) }) : n ? B(e === "after" ? "people.finishing" : "people.with", { agent: F(v(n)) }) : B("people.alone");
+function ai({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? z("people.inLine", { queue: y(g(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: y(s(n)) }) : z("people.alone");
 }
-function ai({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: a, state: c, since: l } = e, u = i || B("people.customer"), d = c === "waiting" ? R(l) : null, f = d?.seconds ?? (o.value - Date.parse(l)) / 1e3;
-	return P("tr", {
+function oi({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: o, state: s, since: c } = e, l = i || z("people.customer"), u = s === "waiting" ? L(c) : null, f = u?.seconds ?? (a.value - Date.parse(c)) / 1e3;
+	return x("tr", {
 		class: t ? "gone" : "",
 		children: [
-			P("th", {
+			x("th", {
 				scope: "row",
-				children: P("button", {
+				children: x("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: B("act.lookAt", { name: F(u) }),
+					title: z("act.lookAt", { name: y(l) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
-					children: u
+					children: l
 				})
 			}),
-			P("td", {
+			x("td", {
 				class: "middle",
-				children: [P("span", {
+				children: [x("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						P(H, { channel: e.channel }),
+						x(V, { channel: e.channel }),
 						" ",
-						s(a)
+						d(o)
 					]
-				}), !t && P(oi, {
+				}), !t && x(si, {
 					row: e,
-					name: u,
+					name: l,
 					supervisor: n
 				})]
 			}),
-			P("td", {
+			x("td", {
 				class: "cut",
-				title: e.overdue ? B("people.overdue") : void 0,
+				title: e.overdue ? z("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && P(it, {
+					e.overdue && !t && x(te, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && P("span", {
+					e.overdue && !t && x("span", {
 						class: "unseen",
-						children: B("people.overdue")
+						children: z("people.overdue")
 					}),
-					t ? B("people.gone") : ii(e)
+					t ? z("people.gone") : ai(e)
 				]
 			}),
-			P("td", {
-				class: `n time ${d?.heat ?? ""}`,
-				children: t ? "–" : x(f)
+			x("td", {
+				class: `n time ${u?.heat ?? ""}`,
+				children: t ? "–" : w(f)
 			})
 		]
 	});
 }
-function oi({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return P("span", {
+	return x("span", {
 		class: "acts",
 		children: [
-			P(T, {
+			x(k, {
 				small: !0,
 				onClick: () => i.monitor(e),
-				children: B("act.look")
+				children: z("act.look")
 			}),
-			P(T, {
+			x(k, {
 				small: !0,
-				title: B("act.routingLong"),
+				title: z("act.routingLong"),
 				onClick: () => i.dialog.value = {
 					what: "routing",
 					session: e,
 					name: r
 				},
-				children: B("act.routing")
+				children: z("act.routing")
 			}),
-			t !== "after" && P(T, {
+			t !== "after" && x(k, {
 				small: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
 					session: e,
 					name: r
 				},
-				children: B("act.hand")
+				children: z("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && P(T, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && x(k, {
 				small: !0,
 				disabled: o,
 				onClick: () => void a.go(e, n),
-				children: B(o ? "act.taking" : "act.take")
+				children: z(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function si({ queues: e, trend: t }) {
-	let { list: n, hands: r } = G(sn(e), ({ queue: e }) => e);
-	return P("section", {
+function ci({ queues: e, trend: t }) {
+	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
+	return x("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [P("h2", {
+		children: [x("h2", {
 			id: "queues",
 			children: [
-				B("queues.title"),
+				z("queues.title"),
 				" ",
-				P("span", { children: B("queues.order") })
+				x("span", { children: z("queues.order") })
 			]
-		}), e.length === 0 ? P("p", {
+		}), e.length === 0 ? x("p", {
 			class: "none",
-			children: B("queues.none")
-		}) : P("table", {
+			children: z("queues.none")
+		}) : x("table", {
 			class: "queues",
 			...r,
-			children: [P("thead", { children: P("tr", { children: [
-				P("th", {
+			children: [x("thead", { children: x("tr", { children: [
+				x("th", {
 					scope: "col",
-					children: P("span", {
+					children: x("span", {
 						class: "unseen",
-						children: B("queues.name")
+						children: z("queues.name")
 					})
 				}),
-				P("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
-					children: B("queues.line")
+					children: z("queues.line")
 				}),
-				P("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
-					children: B("queues.longest")
+					children: z("queues.longest")
 				}),
-				P("th", {
+				x("th", {
 					scope: "col",
 					class: "n estimate",
-					children: B("queues.estimate")
+					children: z("queues.estimate")
 				}),
-				P("th", {
+				x("th", {
 					scope: "col",
 					class: "hour",
-					children: B("queues.hour")
+					children: z("queues.hour")
 				}),
-				P("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
-					children: B("queues.room")
+					children: z("queues.room")
 				}),
-				P("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
-					children: B("queues.staffed")
+					children: z("queues.staffed")
 				})
-			] }) }), P("tbody", { children: n.map(({ row: e }) => P(ci, {
+			] }) }), x("tbody", { children: n.map(({ row: e }) => x(li, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function ci({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: s } = e, c = R(i), l = d(n), u = C.value.queue === n;
-	return P("tr", {
+function li({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: o, staffed: s } = e, c = L(i), l = g(n), u = T.value.queue === n;
+	return x("tr", {
 		class: c.heat,
 		children: [
-			P("th", {
+			x("th", {
 				scope: "row",
-				children: [P("span", {
+				children: [x("span", {
 					class: `tide ${c.heat}`,
 					style: { "--t": c.part }
-				}), P("button", {
+				}), x("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: B("queues.show", { queue: l }),
+					title: z("queues.show", { queue: l }),
 					"aria-pressed": u,
-					onClick: () => O({ queue: u ? "" : n }),
+					onClick: () => M({ queue: u ? "" : n }),
 					children: l
 				})]
 			}),
-			P("td", {
+			x("td", {
 				class: "n",
 				children: r
 			}),
-			P("td", {
+			x("td", {
 				class: "n time",
-				children: i ? x(c.seconds) : "–"
+				children: i ? w(c.seconds) : "–"
 			}),
-			P("td", {
+			x("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? x(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? w(e.wait_s) : "–"
 			}),
-			P("td", {
+			x("td", {
 				class: "hour",
-				children: P(ui, { counts: rn(t, n, o.value) })
+				children: x(di, { counts: an(t, n, a.value) })
 			}),
-			P("td", {
-				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
-				children: a
+			x("td", {
+				class: `n ${r > 0 && o === 0 ? "bad" : ""}`,
+				children: o
 			}),
-			P("td", {
+			x("td", {
 				class: "n",
 				children: s
 			})
 		]
 	});
 }
-var J = 110, li = 20;
-function ui({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = J / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return P("svg", {
+var q = 110, ui = 20;
+function di({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return x("svg", {
 		class: "spark",
-		viewBox: `0 0 ${J} ${li}`,
+		viewBox: `0 0 ${q} ${ui}`,
 		role: "img",
-		"aria-label": B("queues.hourIs", { most: t }),
-		children: P("path", { d: i })
+		"aria-label": z("queues.hourIs", { most: t }),
+		children: x("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function di({ chat: e, socket: t, name: n }) {
-	let r = e.summary.value.mode === "open", i = N("all"), a = r ? i.value : "staff", o = F(n);
-	return P(en, {
+function ea({ chat: e, socket: t, name: n }) {
+	let r = e.summary.value.mode === "open", i = b("all"), a = r ? i.value : "staff", o = y(n);
+	return x(tn, {
 		class: a === "staff" ? "whispers" : "",
 		draft: e.draft(a),
-		label: a === "staff" ? B("write.coach", { name: o }) : M("write.label"),
-		hint: a === "staff" ? B("write.coach", { name: o }) : M("write.hint"),
+		label: a === "staff" ? z("write.coach", { name: o }) : P("write.label"),
+		hint: a === "staff" ? z("write.coach", { name: o }) : P("write.hint"),
 		onSend: (t) => e.model.send(t, { audience: a }),
 		onTyping: (n) => {
 			a === "all" && t.send({
@@ -748,89 +748,89 @@ function di({ chat: e, socket: t, name: n }) {
 				on: n
 			});
 		},
-		before: r && P("fieldset", {
+		before: r && x("fieldset", {
 			class: "switch",
-			children: [P("legend", {
+			children: [x("legend", {
 				class: "unseen",
-				children: B("write.to")
-			}), ["all", "staff"].map((t) => P("label", { children: [
-				P("input", {
+				children: z("write.to")
+			}), ["all", "staff"].map((t) => x("label", { children: [
+				x("input", {
 					type: "radio",
 					name: `to-${e.session}`,
 					checked: a === t,
 					onChange: () => i.value = t
 				}),
-				t === "staff" && P(re, { size: "small" }),
-				P("span", {
+				t === "staff" && x(ie, { size: "small" }),
+				x("span", {
 					class: "cut",
-					children: t === "staff" ? B("write.toColleagues") : B("write.toCustomer", { name: o })
+					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: o })
 				})
 			] }, t))]
 		}),
-		after: P(T, {
+		after: x(k, {
 			type: "submit",
 			primary: !0,
-			iconLabel: M("write.send"),
-			icon: ue,
+			iconLabel: P("write.send"),
+			icon: rt,
 			class: "send"
 		})
 	}, a);
 }
 // src/watch/monitored/ChatCard.tsx
-var ea = [
+var ta = [
 	"unseen",
 	"coach",
 	"open"
-], ta = {
+], na = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function na({ chat: e, supervisor: t }) {
-	let { model: n } = e, r = e.summary.value, i = r.nick || B("people.customer"), a = R(r.waitingSince), o = n.events.value.length === 0, c = r.queue ? d(r.queue) : r.service && s(r.service), l = r.agent === t.me;
-	return P("article", {
+function ra({ chat: e, supervisor: t }) {
+	let { model: n } = e, r = e.summary.value, i = r.nick || z("people.customer"), a = L(r.waitingSince), o = n.events.value.length === 0, c = r.queue ? g(r.queue) : r.service && d(r.service), l = r.agent === t.me;
+	return x("article", {
 		class: "seat",
-		"aria-label": B("seat.title", { name: F(i) }),
+		"aria-label": z("seat.title", { name: y(i) }),
 		children: [
-			P("header", {
+			x("header", {
 				class: `tide ${a.heat}`,
 				style: { "--t": a.part },
 				children: [
-					P("h3", {
+					x("h3", {
 						class: "cut",
 						dir: "auto",
-						children: o ? B("seat.loads") : i
+						children: o ? z("seat.loads") : i
 					}),
-					P(H, { channel: r.channel }),
-					P("span", {
+					x(V, { channel: r.channel }),
+					x("span", {
 						class: "soft cut grow small-text",
-						children: [c, r.agent && B("people.with", { agent: F(v(r.agent)) })].filter(Boolean).join(" · ")
+						children: [c, r.agent && z("people.with", { agent: y(s(r.agent)) })].filter(Boolean).join(" · ")
 					}),
-					r.waitingSince && P("span", {
+					r.waitingSince && x("span", {
 						class: "time",
-						title: B("seat.waits", { time: x(a.seconds) }),
-						children: x(a.seconds)
+						title: z("seat.waits", { time: w(a.seconds) }),
+						children: w(a.seconds)
 					}),
-					!r.isClosed && !o && P(ia, {
+					!r.isClosed && !o && x(aa, {
 						chat: e,
 						name: i,
 						supervisor: t
 					}),
-					P(T, {
+					x(k, {
 						bare: !0,
 						small: !0,
-						iconLabel: B("seat.leave"),
-						icon: y,
+						iconLabel: z("seat.leave"),
+						icon: S,
 						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			P(tr, {
+			x(nr, {
 				model: n,
 				canWrite: r.mode === "open" && !r.isClosed,
-				children: [P(ut, { model: n }), P(lt, {
+				children: [x(dt, { model: n }), x(ut, {
 					model: n,
-					explain: g,
-					describeWrite: (e) => er(e) ?? B(ta[e.frame.op] ?? "seat.more"),
+					explain: v,
+					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
 					onEdit: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
 						r.value = r.value ? `${t}
@@ -838,23 +838,23 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			r.isClosed ? P("p", {
+			r.isClosed ? x("p", {
 				class: "under",
-				children: B("seat.over")
-			}) : P("footer", { children: [l ? P("p", {
+				children: z("seat.over")
+			}) : x("footer", { children: [l ? x("p", {
 				class: "under",
 				children: [
-					B("seat.yours"),
+					z("seat.yours"),
 					" ",
-					P("a", {
-						...j("watch", ""),
-						children: B("seat.desk")
+					x("a", {
+						...N("watch", ""),
+						children: z("seat.desk")
 					})
 				]
-			}) : P(ra, {
+			}) : x(ia, {
 				chat: e,
 				supervisor: t
-			}), (r.mode === "coach" || r.mode === "open") && P(di, {
+			}), (r.mode === "coach" || r.mode === "open") && x(ea, {
 				chat: e,
 				socket: t.socket,
 				name: i
@@ -862,101 +862,101 @@ ${r.value}` : t;
 		]
 	});
 }
-function ra({ chat: e, supervisor: t }) {
+function ia({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
-	return P("fieldset", {
+	return x("fieldset", {
 		class: "switch",
-		children: [P("legend", {
+		children: [x("legend", {
 			class: "unseen",
-			children: B("seat.part")
-		}), ea.map((r) => P("label", { children: [P("input", {
+			children: z("seat.part")
+		}), ta.map((r) => x("label", { children: [x("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
 			onChange: () => t.join(e, r)
-		}), B(`seat.${r}`)] }, r))]
+		}), z(`seat.${r}`)] }, r))]
 	});
 }
-function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return P(S, {
-		label: B("seat.more"),
-		icon: k,
+	return x(C, {
+		label: z("seat.more"),
+		icon: E,
 		children: [
-			P(T, {
+			x(k, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "hand",
 					session: e,
 					name: n
 				},
-				children: B("act.hand")
+				children: z("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && P(T, {
+			t.value.agent !== r.me && (a || i.isPossible) && x(k, {
 				bare: !0,
 				disabled: a,
 				onClick: () => void i.go(e, t.value.agent || null),
-				children: B(a ? "act.taking" : "act.take")
+				children: z(a ? "act.taking" : "act.take")
 			}),
-			P(T, {
+			x(k, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "routing",
 					session: e,
 					name: n
 				},
-				children: B("act.routingLong")
+				children: z("act.routingLong")
 			}),
-			P(T, {
+			x(k, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "close",
 					session: e,
 					name: n
 				},
-				children: B("act.close")
+				children: z("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function aa({ supervisor: e }) {
+function oa({ supervisor: e }) {
 	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return P("section", {
+	return x("section", {
 		class: "seats",
-		"aria-label": B("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && P("header", { children: [
-			e.followed.value.map((t) => P("span", {
+		"aria-label": z("seats.title"),
+		children: [(e.followed.value.length > 0 || n > 0) && x("header", { children: [
+			e.followed.value.map((t) => x("span", {
 				class: "chip",
-				children: [B("seats.of", { name: F(v(t)) }), P("button", {
+				children: [z("seats.of", { name: y(s(t)) }), x("button", {
 					type: "button",
 					class: "link",
-					"aria-label": B("agents.unfollow", { name: v(t) }),
+					"aria-label": z("agents.unfollow", { name: s(t) }),
 					onClick: () => e.unfollow(t),
-					children: B("seats.stop")
+					children: z("seats.stop")
 				})]
 			}, t)),
-			P("span", { class: "grow" }),
-			n > 0 && P(T, {
+			x("span", { class: "grow" }),
+			n > 0 && x(k, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
-				children: B("seats.clear", { count: n })
+				children: z("seats.clear", { count: n })
 			})
-		] }), P("div", {
+		] }), x("div", {
 			class: "grid",
-			children: [t.map((t) => P(na, {
+			children: [t.map((t) => x(ra, {
 				chat: t,
 				supervisor: e
-			}, t.session)), r.map((e) => P("p", {
+			}, t.session)), r.map((e) => x("p", {
 				class: "seat none",
-				children: B("seats.quiet", { name: F(v(e)) })
+				children: z("seats.quiet", { name: y(s(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var Y = {
+var J = {
 	nick: "",
 	customer: 0,
 	service: "",
@@ -968,12 +968,12 @@ var Y = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, oa = {
+}, sa = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function sa(e, t, n) {
+function ca(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -989,7 +989,7 @@ function sa(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: oa[String(s)] ?? "open"
+				mode: sa[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1039,17 +1039,17 @@ function sa(e, t, n) {
 	}
 }
 // src/watch/monitored/chat.ts
-var X = class {
+var Y = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		b(this, "session", void 0), b(this, "model", void 0), b(this, "summary", void 0), b(this, "followed", void 0), b(this, "store", void 0), b(this, "next", Y), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		_(this, "session", void 0), _(this, "model", void 0), _(this, "summary", void 0), _(this, "followed", void 0), _(this, "store", void 0), _(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = sa(this.next, e, r);
+				this.next = ca(this.next, e, r);
 			}
-		}), this.summary = f(() => this.model.events.value.length ? this.next : Y);
+		}), this.summary = A(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
-		return ot(this.store, `session.${this.session}.draft.${e}`);
+		return st(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1066,48 +1066,48 @@ var X = class {
 			}[e]
 		});
 	}
-}, ca = 3e4, la = class {
+}, la = 3e4, ua = class {
 	constructor(e) {
-		b(this, "own", t(null)), b(this, "wanted", t(new Set())), b(this, "supervisor", void 0), b(this, "before", null), this.supervisor = e;
+		_(this, "own", D(null)), _(this, "wanted", D(new Set())), _(this, "supervisor", void 0), _(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (n() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (O() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
-		await this.supervisor.report(B("take.done"), async () => {
+		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: A(),
+				id: j(),
 				...t ? { from: t } : {}
 			};
-			await c("POST /v1/sessions/{session}/pull", {
+			await f("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
 		}), this.want(e, !1);
 	}
 	async transferToSelf(e) {
-		await this.supervisor.report(B("take.comes"), async () => {
+		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: A(),
+					id: j(),
 					agent: this.supervisor.me
 				};
-				await c("POST /v1/sessions/{session}/transfer", {
+				await f("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), ca);
+			setTimeout(() => this.givesUp(e), la);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !n() && this.answer(t);
+		e && (this.own.value = e), t && !O() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,16 +1115,16 @@ var X = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: A(),
+				id: j(),
 				session: t
 			}
 		};
-		if (!n) return void c("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(B("take.done"), () => c("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void f("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(z("take.done"), () => f("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: B("take.late"),
+			text: z("take.late"),
 			isError: !0
 		});
 	}
@@ -1134,33 +1134,33 @@ var X = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await c("POST /v1/agents/me/state", { body: {
-			id: A(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await f("POST /v1/agents/me/state", { body: {
+			id: j(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await c("POST /v1/agents/me/state", { body: {
-			id: A(),
+		this.before = null, e && await f("POST /v1/agents/me/state", { body: {
+			id: j(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, Z = 200, Q = new u("sessionStorage", "holdfast.watch."), ua = class {
+}, X = 200, Z = new se("sessionStorage", "holdfast.watch."), da = class {
 	constructor(e) {
-		b(this, "socket", void 0), b(this, "board", t(null)), b(this, "chats", t([])), b(this, "followed", t(Q.get("followed") ?? [])), b(this, "feedback", t(null)), b(this, "dialog", t(null)), b(this, "trends", new cn(Q)), b(this, "take", void 0), b(this, "me", void 0), b(this, "isUnsupported", t(!1)), b(this, "stopTrends", () => {}), b(this, "boardRequestId", ""), b(this, "followRequests", new Map()), this.me = e.agent, this.socket = new oe(e, {
-			store: Q,
+		_(this, "socket", void 0), _(this, "board", D(null)), _(this, "chats", D([])), _(this, "followed", D(Z.get("followed") ?? [])), _(this, "feedback", D(null)), _(this, "dialog", D(null)), _(this, "trends", new ln(Z)), _(this, "take", void 0), _(this, "me", void 0), _(this, "isUnsupported", D(!1)), _(this, "stopTrends", () => {}), _(this, "boardRequestId", ""), _(this, "followRequests", new Map()), this.me = e.agent, this.socket = new ce(e, {
+			store: Z,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new la(this);
+		}), this.take = new ua(this);
 	}
 	start() {
-		let e = f(() => Math.floor(o.value / 6e4));
-		this.stopTrends = E(() => {
+		let e = A(() => Math.floor(a.value / 6e4));
+		this.stopTrends = t(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
-		for (let e of Q.get("seats") ?? []) this.monitor(e);
+		for (let e of Z.get("seats") ?? []) this.monitor(e);
 		this.socket.start();
 	}
 	stop() {
@@ -1168,14 +1168,14 @@ var X = class {
 	}
 	monitor(e) {
 		if (this.chats.value.some((t) => t.session === e)) return;
-		let t = new X(e, {
+		let n = new Y(e, {
 			socket: this.socket,
-			store: Q,
+			store: Z,
 			me: this.me
 		});
-		this.setChats([...this.chats.value, t]);
-		let n = E(() => {
-			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
+		this.setChats([...this.chats.value, n]);
+		let r = t(() => {
+			n.model.events.value.length && setTimeout(() => this.enter(n, r), X);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1190,10 +1190,10 @@ var X = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: A(),
+			id: j(),
 			then: "keep"
 		};
-		c("POST /v1/sessions/{session}/leave", {
+		f("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var X = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = A();
+		let t = j();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var X = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: A(),
+			id: j(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var X = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(B("done.handed", { name: F(n) }), async () => {
+		await this.report(z("done.handed", { name: y(n) }), async () => {
 			let n = { session: e };
-			r && await c("POST /v1/sessions/{session}/notes", {
+			r && await f("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: A(),
+					id: j(),
 					text: r
 				}
-			}), await c("POST /v1/sessions/{session}/transfer", {
+			}), await f("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: A(),
+					id: j(),
 					...t
 				}
 			});
@@ -1241,19 +1241,19 @@ var X = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: A() }
+			body: { id: j() }
 		};
-		await this.report(B("done.closed"), () => c("POST /v1/sessions/{session}/close", t));
+		await this.report(z("done.closed"), () => f("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: A(),
+				id: j(),
 				state: n
 			}
 		};
-		await this.report(B(`done.${n}`, { name: t }), () => c("POST /v1/agents/{agent}/state", r));
+		await this.report(z(`done.${n}`, { name: t }), () => f("POST /v1/agents/{agent}/state", r));
 	}
 	async report(e, t) {
 		try {
@@ -1264,13 +1264,13 @@ var X = class {
 		} catch (e) {
 			if (!(e instanceof ae)) throw e;
 			this.feedback.value = {
-				text: g(e.details),
+				text: v(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		w(), this.boardRequestId = A(), this.socket.send({
+		h(), this.boardRequestId = j(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1279,9 +1279,9 @@ var X = class {
 	}
 	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new X(n.session, {
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Y(n.session, {
 			socket: this.socket,
-			store: Q,
+			store: Z,
 			me: this.me,
 			followed: n.agent
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
@@ -1289,13 +1289,13 @@ var X = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: g(e),
+			text: v(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(D.value?.queues.map(({ queue: e }) => e));
-		D.value && e.some(({ queue: e }) => !t.has(e)) && w();
+		let t = new Set(n.value?.queues.map(({ queue: e }) => e));
+		n.value && e.some(({ queue: e }) => !t.has(e)) && h();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1304,175 +1304,175 @@ var X = class {
 		let { mode: r } = n.summary.value;
 		this.socket.rewatch(e), setTimeout(() => {
 			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
-		}, Z);
+		}, X);
 	}
 	drop(e) {
 		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
 	}
 	setChats(e) {
-		this.chats.value = e, Q.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
+		this.chats.value = e, Z.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
 	}
 	setFollowed(e) {
-		this.followed.value = e, Q.set("followed", e);
+		this.followed.value = e, Z.set("followed", e);
 	}
 };
-function da({ who: e }) {
-	let t = de(() => new ua(e), []);
-	h(() => (t.start(), () => t.stop()), []);
+function eo({ who: e }) {
+	let t = m(() => new da(e), []);
+	F(() => (t.start(), () => t.stop()), []);
 	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return P(ce, {
+	return x(le, {
 		page: "watch",
 		socket: t.socket,
-		status: P(io, { supervisor: t }),
-		children: [P("main", {
+		status: x(io, { supervisor: t }),
+		children: [x("main", {
 			class: `page ${r ? "watching" : ""}`,
 			children: [
-				P("header", { children: [
-					P("h1", { children: B("title") }),
-					P(to, {}),
-					P(no, {}),
-					P("span", { class: "grow" }),
-					P("a", {
+				x("header", { children: [
+					x("h1", { children: z("title") }),
+					x(no, {}),
+					x(Q, {}),
+					x("span", { class: "grow" }),
+					x("a", {
 						class: "button bare low",
 						href: function() {
-							let e = C.value.unit;
+							let e = T.value.unit;
 							return `${et("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(V.value)
+								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [P(m, {}), B("wall.open")]
+						children: [x(ee, {}), z("wall.open")]
 					})
 				] }),
-				P(ro, { supervisor: t }),
-				ee.value ? n ? P(eo, {
+				x(ro, { supervisor: t }),
+				re.value ? n ? x(to, {
 					supervisor: t,
 					board: n
-				}) : P(ao, { isOld: t.isUnsupported.value }) : P(oo, {})
+				}) : x(ao, { isOld: t.isUnsupported.value }) : x(oo, {})
 			]
-		}), P(or, { supervisor: t })]
+		}), x(sr, { supervisor: t })]
 	});
 }
-function eo({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = un(t, C.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return P(I, { children: [
-		t.partial && P("p", {
+function to({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, i = dn(t, T.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return x(r, { children: [
+		t.partial && x("p", {
 			class: "notice",
 			role: "status",
-			children: B("board.partial")
+			children: z("board.partial")
 		}),
-		P(dr, { board: t }),
-		P(on, {
-			board: r,
+		x(ei, { board: t }),
+		x(sn, {
+			board: i,
 			trend: n
 		}),
-		P("div", {
+		x("div", {
 			class: "split",
-			children: [P("div", {
+			children: [x("div", {
 				class: "stack",
 				children: [
-					P(si, {
-						queues: r.queues,
+					x(ci, {
+						queues: i.queues,
 						trend: n
 					}),
-					P(ni, {
+					x(ri, {
 						supervisor: e,
 						board: t
 					}),
-					i && P(W, {
-						agents: r.agents,
+					a && x(U, {
+						agents: i.agents,
 						supervisor: e
 					})
 				]
-			}), i ? P(aa, { supervisor: e }) : P(W, {
-				agents: r.agents,
+			}), a ? x(oa, { supervisor: e }) : x(U, {
+				agents: i.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function to() {
-	let e = D.value?.units ?? [];
+function no() {
+	let e = n.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = B("filter.unit");
-	return P("select", {
+	let t = z("filter.unit");
+	return x("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: C.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => O({ unit: e.value }),
-		children: [P("option", {
+		value: T.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => M({ unit: e.value }),
+		children: [x("option", {
 			value: "",
-			children: B("filter.units")
-		}), e.map(({ unit: e, title: t }) => P("option", {
+			children: z("filter.units")
+		}), e.map(({ unit: e, title: t }) => x("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function no() {
-	let e = B("filter.limit"), t = [...new Set([...tn, V.value])].sort((e, t) => e - t);
-	return P("select", {
+function Q() {
+	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
+	return x("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: V.value,
+		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			ln(Number(e.value)), O({ limit: "" });
+			un(Number(e.value)), M({ limit: "" });
 		},
-		children: t.map((e) => P("option", {
+		children: t.map((e) => x("option", {
 			value: e,
-			children: B("filter.limitIs", { time: x(e) })
+			children: z("filter.limitIs", { time: w(e) })
 		}, e))
 	});
 }
 function ro({ supervisor: e }) {
-	let t = e.feedback.value, n = N(0);
-	return _(() => {
-		e.feedback.value && (n.value = o.peek());
-	}), _(() => {
-		o.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), P("div", {
+	let t = e.feedback.value, n = b(0);
+	return o(() => {
+		e.feedback.value && (n.value = a.peek());
+	}), o(() => {
+		a.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), x("div", {
 		role: t?.isError ? "alert" : "status",
 		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && P(I, { children: [P("span", {
+		children: t && x(r, { children: [x("span", {
 			class: "grow",
 			children: t.text
-		}), P(T, {
+		}), x(k, {
 			bare: !0,
 			small: !0,
-			iconLabel: B("news.away"),
-			icon: y,
+			iconLabel: z("news.away"),
+			icon: S,
 			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
 function io({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return P("span", { children: t ? B("status.own", { count: t }) : B("status.watch") });
+	return x("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
 }
-var ao = ({ isOld: e }) => P("p", {
+var ao = ({ isOld: e }) => x("p", {
 	class: "empty",
 	role: "status",
-	children: B(e ? "board.old" : "board.waits")
-}), oo = () => P("div", {
+	children: z(e ? "board.old" : "board.waits")
+}), oo = () => x("div", {
 	class: "empty",
 	children: [
-		P("h2", { children: B("need.supervisor") }),
-		P("p", { children: B("need.how") }),
-		P("a", {
-			...j("watch", ""),
-			children: B("seat.desk")
+		x("h2", { children: z("need.supervisor") }),
+		x("p", { children: z("need.how") }),
+		x("a", {
+			...N("watch", ""),
+			children: z("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await i(navigator.languages, se), $ && r(P(
+await it(navigator.languages, nt), $ && ne(x(
 	// src/watch/Watch.tsx
 	function() {
-		let e = ne.value;
-		return e ? P(da, { who: e }, e.agent) : P(tt, {});
+		let e = l.value;
+		return e ? x(eo, { who: e }, e.agent) : x(tt, {});
 	},
 	{}
 ), $);
