@@ -97,7 +97,8 @@ fn unknown_keys_are_refused_with_the_nearest() {
     );
     let findings = wrong("[store]\nzzzzzzzzzzzzzzzzzzzzzz = 1\n");
     assert!(
-        findings[0].ends_with("unknown key; allowed: store.kind, store.directory, store.reserve"),
+        findings[0]
+            .ends_with("unknown key; allowed: store.kind, store.directory, store.cache, store.reserve"),
         "{findings:?}"
     );
 }
