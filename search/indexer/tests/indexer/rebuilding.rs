@@ -22,7 +22,8 @@ async fn history(node: &Node) -> [Conversation; 3] {
 
 #[tokio::test]
 async fn only_an_unusable_index_is_rebuilt_at_the_start() {
-    let changes: [(usize, fn(&mut Node)); 5] = [
+    type Damage = fn(&mut Node);
+    let changes: [(usize, Damage); 5] = [
         (0, |_| {}),
         (1, |node| fs::remove_dir_all(&node.options.directory).unwrap()),
         (1, |node| {
