@@ -109,8 +109,10 @@ fn classify(c: char, previous: Class) -> (char, Class) {
         (true, _) => Class::Letter,
         (false, true) => previous,
     };
-    // Unicode has no decomposition for these letters.
     let plain = match c {
+        // Russian is often written without these dots. Other Cyrillic marks distinguish letters.
+        'ё' => 'е',
+        // Unicode has no decomposition for these letters.
         'ı' => 'i',
         'ø' => 'o',
         'ł' => 'l',
