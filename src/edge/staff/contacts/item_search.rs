@@ -13,7 +13,7 @@ use crate::contact::{Contact, EntryId};
 use crate::edge::http::Params;
 use crate::edge::resource::{Routes, handlers};
 use crate::edge::staff::records::related_sessions::through_session;
-use crate::edge::staff::search::params::{period, text_query};
+use crate::edge::staff::search::params::{period, require_order, text_query};
 use crate::edge::staff::search::{PAGE, Results, contact_entries, run};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
@@ -75,6 +75,7 @@ async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem
     let invalid = || Problem::field(Code::MalformedQuery, "cursor", detail);
     let after = params.text("cursor").map(|text| Hit::from_cursor(text).ok_or_else(invalid)).transpose()?;
     let (query, (from, to)) = (text_query(&user.center, params)?, period(params)?);
+    require_order(from, to)?;
     let limit = params.number("limit")?.unwrap_or(PAGE.1).clamp(1, PAGE.0);
     let ids = match selected_contact(user, params).await? {
         Some(contact) => Some(contact_entries(&*user.router, &contact, &user.readable, Kind::Item).await?),

@@ -21,7 +21,7 @@ use utoipa::ToSchema;
 use self::contact_links::{link_head, link_page, listed_contact, records_of};
 use self::related_sessions::{RelatedAccess, related_record, requested_access};
 use self::search::Criteria;
-use super::search::params::period;
+use super::search::params::{period, require_order};
 use super::search::{Coverage, PAGE as SEARCH_PAGE};
 use crate::center::{Center, StaffRole};
 use crate::edge::ApiState;
@@ -129,6 +129,7 @@ async fn list(
 ) -> Result<Response, Problem> {
     if changed::is_requested(&params) {
         let query = query(&shared.router.center(), &caller, &params)?;
+        require_order(query.from, query.to)?;
         return changed::list(&*router.0, &caller.who, &query, &params).await;
     }
     let criteria = Criteria::parse(&shared.router.center(), &params)?;
@@ -151,6 +152,12 @@ async fn respond(
     let related = requested_access(shared, &*router, caller, params, contact).await?;
     let contact = listed_contact(&*router, params, related.as_ref()).await?;
     let mut query = query(&shared.router.center(), caller, params)?;
+    // Without these parameters, released clients get an empty list for a reversed period.
+    if !criteria.is_empty()
+        || ["zone", "contact_id", "undelivered"].iter().any(|it| params.text(it).is_some())
+    {
+        require_order(query.from, query.to)?;
+    }
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };

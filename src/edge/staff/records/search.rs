@@ -15,7 +15,7 @@ use crate::edge::http::params::Given;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::staff::contacts::access::find_contact;
 use crate::edge::staff::contacts::errors::unavailable;
-use crate::edge::staff::search::params::text_query;
+use crate::edge::staff::search::params::{TAGS_MAX, text_query};
 use crate::edge::staff::search::{contact_entries, run};
 use crate::edge::staff::statistics::require_level;
 use crate::json::errors::{Code, Problem};
@@ -29,7 +29,6 @@ use crate::shard::record_matches;
 use crate::text::normalize::fold;
 use crate::types::SessionId;
 
-const TAGS_MAX: usize = 8;
 /// The channel of a conversation that has none.
 const WEB: &str = "web";
 

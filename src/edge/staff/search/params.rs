@@ -10,6 +10,9 @@ use crate::edge::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::types::Time;
 
+/// Tags that must all match, in a search or a report.
+pub const TAGS_MAX: usize = 8;
+
 /// The query in `q`, if there is one. The error does not repeat it.
 pub fn text_query(center: &Center, params: &Params) -> Result<Option<Query>, Problem> {
     let invalid = |error| Problem::field(Code::MalformedQuery, "q", format!("`q` {error}."));
@@ -24,4 +27,13 @@ pub fn period(params: &Params) -> Result<(Option<Time>, Option<Time>), Problem> 
         None => TimeZone::UTC,
     };
     Ok((params.time_in("from", &zone, false)?, params.time_in("to", &zone, true)?))
+}
+
+/// Rejects a reversed or empty period. `to` is exclusive.
+pub fn require_order(from: Option<Time>, to: Option<Time>) -> Result<(), Problem> {
+    if from.zip(to).is_some_and(|(from, to)| to <= from) {
+        let detail = "`to` must be a date that is not before `from`, or a time after it.";
+        return Err(Problem::field(Code::MalformedQuery, "to", detail));
+    }
+    Ok(())
 }

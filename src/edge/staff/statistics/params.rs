@@ -16,14 +16,13 @@ use crate::center::{Center, StaffRole};
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::params::{FLAG, choice};
+use crate::edge::staff::search::params::TAGS_MAX;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::text::normalize::{fold, hint};
 
 /// Values of one filter.
 const VALUES_MAX: usize = 200;
-/// Tags that must all match.
-const TAGS_MAX: usize = 8;
 /// Characters of an invalid value that an error repeats.
 const SHOWN_CHARS: usize = 64;
 

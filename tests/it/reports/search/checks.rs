@@ -58,6 +58,9 @@ pub async fn invalid_queries(Scene { key, cracked, .. }: &Scene) {
         ("zone", "zone=%2B01:00".to_owned()),
         ("missed_deadline", "missed_deadline=often".to_owned()),
         ("tag", tags),
+        ("to", "q=refund&from=2026-12-26&to=2026-01-01".to_owned()),
+        ("to", "zone=UTC&from=2026-12-26&to=2026-12-25".to_owned()),
+        ("to", "changed_since=2026-01-01&from=2026-12-26&to=2026-01-01".to_owned()),
     ];
     for (field, query) in invalid {
         let problem = key.ask("GET", &format!("/v1/records?{query}")).send().await.json();
@@ -68,6 +71,9 @@ pub async fn invalid_queries(Scene { key, cracked, .. }: &Scene) {
         );
     }
     assert_eq!(error(key, &format!("/v1/records/{cracked}/matches")).await, "400 malformed_query q");
+    let reversed = "from=2026-12-26&to=2026-01-01";
+    assert_eq!(error(key, &format!("/v1/contacts/items?{reversed}")).await, "400 malformed_query to");
+    assert_eq!(get(key, &format!("/v1/records?{reversed}")).await["records"], json!([]));
 }
 
 pub async fn roles_and_units(scene: &Scene) {
