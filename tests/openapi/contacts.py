@@ -32,7 +32,9 @@ def tour(listeners):
     assert staff.request("GET /v1/contacts?q=cora", KEY).json()["contacts"]
     staff.request(f"GET /v1/records?contact_id={contact}", KEY)
     since = staff.request("GET /v1/records?changed_since=2100-01-01", KEY).json()["next_changed_since"]
-    until("the changes", lambda: staff.request(f"GET /v1/records?changed_since={since}", KEY).json()["records"])
+    until(
+        "the changes", lambda: staff.request(f"GET /v1/records?changed_since={since}", KEY).json()["records"]
+    )
     staff.request("GET /v1/records?changed_since=2020-01-01", KEY, 410)
     staff.request(f"GET /v1/sessions/{session}/events", KEY)
     search(staff, session)
