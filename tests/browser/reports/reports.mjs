@@ -17,6 +17,8 @@ async function everyTab(sue, api) {
   for (const tab of Object.keys(TABS)) {
     await sue.tab(tab);
     assert.ok((await sue.compare(api, tab, PERIOD)) >= 6, `${tab} shows figures`);
+    const notes = await sue.page.getByText("count in the tiles, but not in this table").count();
+    assert.equal(notes, ["satisfaction", "tags"].includes(tab) ? 1 : 0, `${tab} explains a smaller total`);
     await look(sue.page, `reports-${tab}`);
   }
 }
@@ -75,6 +77,12 @@ async function drillDown(sue, api) {
     metrics.answered,
   );
   await page.getByRole("heading", { name: "Answered" }).waitFor();
+  const times = page.locator(".hit time");
+  await times.first().waitFor();
+  const starts = await times.evaluateAll((all) => all.map((one) => one.dateTime));
+  assert.deepEqual(starts, starts.toSorted().reverse());
+  const clock = new Date(starts[0]).toLocaleTimeString("en", { timeStyle: "short", timeZone: ZONE }).split(/\s/)[0];
+  assert.ok((await times.first().textContent()).includes(` ${clock}`), "the list uses the report's zone");
   await page.goBack();
   await sue.loaded();
 }
@@ -171,6 +179,7 @@ async function wallboard({ page }, node, api) {
   for (const metric of ["answered", "service_level", "asa"]) {
     assertShows((await shown(metric)).split(", ")[0], metrics[metric], `the wallboard's ${metric}`);
   }
+  await page.locator(".today").getByText("Sample data").waitFor();
   await look(page, "reports-wallboard");
 }
 

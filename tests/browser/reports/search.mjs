@@ -146,6 +146,13 @@ async function listsTheConversationsBehindAFigure({ page, button }) {
   await page.getByRole("searchbox").waitFor();
 }
 
+async function explainsAReversedPeriod({ page }) {
+  await page.goto(`${node.staff}/history?q=refund&from=2026-12-26&to=2026-12-01`);
+  await page.getByText("The end date is before the start date").waitFor();
+  assert.equal(await page.locator(".count-line").textContent(), "");
+  await page.goto(`${node.staff}/history`);
+}
+
 async function explainsAnIncompleteOrMissingIndex({ page, button }) {
   // A real rebuild of five conversations ends before the page could show it.
   await page.route(
@@ -179,6 +186,7 @@ const TESTS = [
   filtersByTagChannelAndDeadline,
   findsOtherInteractions,
   listsTheConversationsBehindAFigure,
+  explainsAReversedPeriod,
   explainsAnIncompleteOrMissingIndex,
 ];
 

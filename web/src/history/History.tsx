@@ -10,7 +10,7 @@ import { Store } from "../transport/index.ts";
 import { Finder } from "./finder/Finder.tsx";
 import { Finds } from "./finds.ts";
 import { tHistory } from "./i18n.ts";
-import { isBackwards, viewOf } from "./search.ts";
+import { isBackwards, reportZone, viewOf } from "./search.ts";
 import { ItemSheet } from "./sheet/ItemSheet.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 
@@ -45,7 +45,7 @@ function Page({ who }: { who: Me }) {
   const selected = finds.results.value.find(({ id }) => id === asked.value["item"]);
   const item = selected && "found" in selected ? selected.found : undefined;
   return (
-    <Frame page="history" socket={socket} status={<span>{tHistory("status.zone", { zone: zone() })}</span>}>
+    <Frame page="history" socket={socket} status={<span>{zones()}</span>}>
       <main class={`past ${session || item ? "reads" : ""}`}>
         <h1 class="unseen">{tHistory("title")}</h1>
         <Finder finds={finds} />
@@ -55,10 +55,12 @@ function Page({ who }: { who: Me }) {
   );
 }
 
-/** "Europe/Berlin (GMT+1)" */
-function zone(): string {
+/** Names the browser's zone, as in "Europe/Berlin (GMT+1)", and the report's if the list uses another. */
+function zones(): string {
   const format = new Intl.DateTimeFormat(language.value, { timeZoneName: "short" });
   const short = format.formatToParts().find(({ type }) => type === "timeZoneName")?.value ?? "";
   const { timeZone } = format.resolvedOptions();
-  return timeZone === short ? short : `${timeZone} (${short})`;
+  const zone = timeZone === short ? short : `${timeZone} (${short})`;
+  const list = reportZone(asked.value);
+  return list && list !== timeZone ? tHistory("status.zones", { list, zone }) : tHistory("status.zone", { zone });
 }

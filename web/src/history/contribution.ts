@@ -1,4 +1,4 @@
-/** What one conversation adds to a report's figure. Pure. */
+/** What one conversation adds to a report's figure, and when. Pure. */
 
 import type { Contribution, MetricInfo } from "../api/index.ts";
 import { duration, language } from "../i18n/index.ts";
@@ -20,4 +20,15 @@ export function shareText({ numerator, denominator = 1 }: Share, unit: MetricInf
   if (unit === "milliseconds") return duration(Math.round(value / 1000));
   const style = unit === "ratio" ? "percent" : "decimal";
   return new Intl.NumberFormat(language.value, { style, maximumFractionDigits: 1 }).format(value);
+}
+
+/** The date and time of an instant in a report's zone. */
+export function timeInZone(instant: string, timeZone: string): string {
+  try {
+    return new Intl.DateTimeFormat(language.value, { dateStyle: "medium", timeStyle: "short", timeZone }).format(
+      new Date(instant),
+    );
+  } catch {
+    return instant;
+  }
 }

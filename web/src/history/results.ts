@@ -40,7 +40,7 @@ export async function readPage(view: View, filters: URLSearchParams, cursor: str
   }
 }
 
-/** Adds a page to the earlier results. One that recurs keeps its place. */
+/** Adds a page to the earlier results. One that recurs is listed once. */
 export function append(earlier: readonly Result[], page: readonly Result[], metric: string): Result[] {
   const all = new Map(earlier.map((result) => [result.id, result]));
   for (const result of page) {
@@ -50,5 +50,8 @@ export function append(earlier: readonly Result[], page: readonly Result[], metr
       all.set(result.id, { ...known, share: combine(metric, known.share, result.share) });
     }
   }
-  return [...all.values()];
+  // The server orders a figure's conversations by the quarter hour in which they count, but rows show their start.
+  return metric ? [...all.values()].sort((a, b) => startOf(b) - startOf(a)) : [...all.values()];
 }
+
+const startOf = (result: Result): number => Date.parse("head" in result ? result.head.started : result.found.at);

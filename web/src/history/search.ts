@@ -21,6 +21,9 @@ export const WEB = "web";
 
 export const viewOf = ({ metric, tab }: Asked): View => (metric ? "figure" : tab === "items" ? "items" : "conversations");
 
+/** The zone of the report whose figure is listed; empty in other views. */
+export const reportZone = (asked: Asked): string => (viewOf(asked) === "figure" && asked["zone"]) || "";
+
 /** Several tags are separated by commas. */
 export const tagsOf = ({ tag = "" }: Asked): string[] => [...new Set(tag.split(","))].filter(Boolean);
 

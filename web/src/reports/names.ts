@@ -20,7 +20,7 @@ const NAMES: Record<Dimension, (id: string) => string> = {
   unit: (id) => displayTitle(id, choices.value?.units.find(({ unit }) => unit === id)?.title),
   service: serviceTitle,
   queue: queueTitle,
-  channel: (id) => (channelOf(id) ? channelTitle(id) : builtIn(id)),
+  channel: (id) => (id === "web" && !channelOf(id) ? builtIn(id) : channelTitle(id)),
   agent: agentName,
   bot: (id) => displayTitle(id, agentName(id)),
   tag: tagTitle,

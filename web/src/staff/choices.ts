@@ -43,7 +43,15 @@ export const hasLevel3 = (): boolean => choices.value?.contacts === true;
 export const channelOf = (channel: string): ChannelChoice | undefined =>
   choices.value?.channels?.find((one) => one.channel === channel);
 
-export const channelTitle = (channel: string): string => displayTitle(channel, channelOf(channel)?.title);
+const CHANNEL_SPELLINGS = new Map([
+  ["sms", "SMS"],
+  ["whatsapp", "WhatsApp"],
+]);
+
+export function channelTitle(channel: string): string {
+  const title = channelOf(channel)?.title;
+  return displayTitle(channel, title && title !== channel ? title : CHANNEL_SPELLINGS.get(channel));
+}
 
 export const stepTitle = (step: string, service: string): string =>
   displayTitle(step, serviceOf(service)?.steps?.find((one) => one.step === step)?.title);

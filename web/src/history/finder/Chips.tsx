@@ -5,6 +5,7 @@ import { displayTitle } from "../../i18n/names.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, channelTitle, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
 import { CloseIcon } from "../../ui/index.tsx";
+import { timeInZone } from "../contribution.ts";
 import { tHistory } from "../i18n.ts";
 import { DEADLINES, type Filter, filterValues, isDay, toDay, WEB, without } from "../search.ts";
 import { fieldFilter } from "./SearchField.tsx";
@@ -18,17 +19,6 @@ const dayWord = (filter: "from" | "to", said: string): string => {
   return new Intl.DateTimeFormat(language.value, options).format(at);
 };
 
-/** An instant in a report's zone, whose intervals can be shorter than a day. */
-function instantWord(instant: string, timeZone: string): string {
-  try {
-    return new Intl.DateTimeFormat(language.value, { dateStyle: "medium", timeStyle: "short", timeZone }).format(
-      new Date(instant),
-    );
-  } catch {
-    return instant;
-  }
-}
-
 export const channelName = (channel: string): string => (channel === WEB ? tHistory("filter.web") : channelTitle(channel));
 
 /** A filter in words; empty if it needs no mention. `zone` is set for the filters of a report. */
@@ -36,7 +26,7 @@ export function filterText(filter: Filter, value: string, zone = ""): string {
   switch (filter) {
     case "from":
     case "to":
-      return tHistory(`filter.${filter}Is`, { day: zone && !isDay(value) ? instantWord(value, zone) : dayWord(filter, value) });
+      return tHistory(`filter.${filter}Is`, { day: zone && !isDay(value) ? timeInZone(value, zone) : dayWord(filter, value) });
     case "agent":
     case "bot":
       return agentName(value);

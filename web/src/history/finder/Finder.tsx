@@ -23,15 +23,16 @@ import { SearchField } from "./SearchField.tsx";
 import { Views } from "./Views.tsx";
 
 export function Finder({ finds }: { finds: Finds }) {
-  const results = finds.results.value;
-  const state = finds.state.value;
+  // A reversed period is not sent, so `finds` still describes the previous search.
+  const isSent = !isBackwards(asked.value);
+  const results = isSent ? finds.results.value : [];
   const view = viewOf(asked.value);
   const unit = useMetricUnit(asked.value["metric"] ?? "");
   return (
     <section class="finder" aria-label={tHistory("finds.title")}>
       {view === "figure" ? <Figure /> : <Controls />}
       <div class="count-line">
-        <span role="status">{count(finds)}</span>
+        <span role="status">{isSent && count(finds)}</span>
         {isSampleShown.value && <span class="chip sample">{tHistory("sample")}</span>}
         {results.length > 0 && view === "conversations" && <SaveList />}
       </div>
@@ -52,7 +53,7 @@ export function Finder({ finds }: { finds: Finds }) {
             ),
           )}
         </ul>
-        {state === "more" && <More finds={finds} />}
+        {isSent && finds.state.value === "more" && <More finds={finds} />}
       </div>
     </section>
   );

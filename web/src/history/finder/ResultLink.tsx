@@ -3,6 +3,8 @@
 import type { ComponentChildren } from "preact";
 import { day, daysBetween, fullTime, time } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
+import { timeInZone } from "../contribution.ts";
+import { reportZone } from "../search.ts";
 
 interface ResultLinkProps {
   /** The parameter of the page's address that selects it, and its value. */
@@ -16,6 +18,7 @@ interface ResultLinkProps {
 export function ResultLink({ parameter, id, title, at, children }: ResultLinkProps) {
   const selected = asked.value[parameter];
   const isRecent = daysBetween(at, Date.now()) < 2;
+  const zone = reportZone(asked.value);
   return (
     <li>
       <a
@@ -31,8 +34,8 @@ export function ResultLink({ parameter, id, title, at, children }: ResultLinkPro
         <b class="cut" dir="auto">
           {title}
         </b>
-        <time dateTime={at} title={fullTime(at)}>
-          {isRecent ? `${day(at)}, ${time(at)}` : day(at)}
+        <time dateTime={at} title={zone || fullTime(at)}>
+          {zone ? timeInZone(at, zone) : isRecent ? `${day(at)}, ${time(at)}` : day(at)}
         </time>
         {children}
       </a>

@@ -72,6 +72,7 @@ const de: HistoryTexts = {
   "sum.person": "Person",
 
   "status.zone": "Zeiten in {zone}",
+  "status.zones": "Zeiten der Liste in {list}, im Gespräch in {zone}",
 
   "contacts.title": "Kontakte",
   "contacts.open": "Kontakt",

@@ -70,6 +70,7 @@ const en = {
   "sum.person": "Contact",
 
   "status.zone": "Times in {zone}",
+  "status.zones": "List times in {list}, transcript times in {zone}",
 
   "contacts.title": "Contacts",
   "contacts.open": "Contact",

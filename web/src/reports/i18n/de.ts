@@ -60,8 +60,6 @@ const de: ReportTexts = {
   "all.tag": "Alle Tags",
   "all.missed_deadline": "Alle Fristen",
   "name.web": "Webchat",
-  "name.sms": "SMS",
-  "name.whatsapp": "WhatsApp",
   "name.none": "Keine",
   "name.other": "Sonstige",
   "name.first": "Erste Antwort",
@@ -120,6 +118,9 @@ const de: ReportTexts = {
   "table.satisfaction": "Zufriedenheit im Detail",
   "table.tags": "Beendete Gespräche",
   "table.overlap": "Ein Gespräch zählt in jeder passenden Zeile. Die Summe der Zeilen kann daher größer sein als der Gesamtwert.",
+  "table.without.queue": "Gespräche ohne Warteschlange zählen in den Kacheln, aber nicht in dieser Tabelle.",
+  "table.without.agent": "Gespräche ohne Agenten zählen in den Kacheln, aber nicht in dieser Tabelle.",
+  "table.without.tag": "Gespräche ohne Tag zählen in den Kacheln, aber nicht in dieser Tabelle.",
   "table.tagged": "Gespräche mit Tags",
   "table.noTime":
     "Agentenzeit gehört zu keinem Dienst, keiner Warteschlange und keinem Kanal. Setzen Sie diese Filter zurück, um sie zu sehen.",

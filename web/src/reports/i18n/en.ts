@@ -59,8 +59,6 @@ const en = {
   "all.tag": "All tags",
   "all.missed_deadline": "All deadlines",
   "name.web": "Web chat",
-  "name.sms": "SMS",
-  "name.whatsapp": "WhatsApp",
   "name.none": "None",
   "name.other": "Other",
   "name.first": "First reply",
@@ -119,6 +117,9 @@ const en = {
   "table.satisfaction": "Satisfaction in detail",
   "table.tags": "Closed conversations",
   "table.overlap": "A conversation counts in every row that applies, so rows can add up to more than the total.",
+  "table.without.queue": "Conversations without a queue count in the tiles, but not in this table.",
+  "table.without.agent": "Conversations without an agent count in the tiles, but not in this table.",
+  "table.without.tag": "Conversations without a tag count in the tiles, but not in this table.",
   "table.tagged": "Tagged conversations",
   "table.noTime": "Agent time belongs to no service, queue or channel. Clear those filters to see it.",
 

@@ -46,11 +46,16 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
   const parameter = layout === view.tab.tables[0] ? "sort" : "sort2";
   const lacksAgentTime =
     layout.title === "table.time" && ["service", "queue", "channel"].some((name) => name in selection.filters);
+  const isPartial = !view.tab.tilesFromTable && !selection.filters[group];
+  const notes = [
+    (group === "tag" || group === "missed_deadline") && t("table.overlap"),
+    isPartial && (group === "queue" || group === "agent" || group === "tag") && t(`table.without.${group}`),
+  ];
   return (
     <Card
       title={title}
       half={half}
-      note={group === "tag" || group === "missed_deadline" ? t("table.overlap") : undefined}
+      note={notes.filter(Boolean).join(" ")}
       controls={
         groups.length > 1 && (
           <Switch

@@ -131,6 +131,7 @@ const en = {
   "wall.title": "Wallboard",
   "wall.everything": "All units",
   "today.title": "Today",
+  "today.sample": "Today · Sample data",
   "today.offered": "Offered",
   "today.answered": "Answered",
   "today.abandoned": "Abandoned",

@@ -2,6 +2,8 @@
 
 import type { TodayRow } from "../../api/index.ts";
 import { duration, language } from "../../i18n/index.ts";
+import { callStaff } from "../../staff/index.ts";
+import { useResource } from "../../staff/requests.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
 import { WarningIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
@@ -13,6 +15,7 @@ const percent = (value: number, digits: number): string =>
 export function Today({ queues }: { queues: readonly TodayRow[] }) {
   const totals = totalsOf(queues);
   const { target, asaMs } = totals;
+  const catalog = useResource(() => callStaff("GET /v1/statistics/metrics", {}), "").data.value;
   const count = (name: "offered" | "answered" | "abandoned") => (
     <div data-metric={name}>
       <dt>{tWatch(`today.${name}`)}</dt>
@@ -21,7 +24,7 @@ export function Today({ queues }: { queues: readonly TodayRow[] }) {
   );
   return (
     <section class="card today">
-      <h2>{tWatch("today.title")}</h2>
+      <h2>{tWatch(catalog?.sample ? "today.sample" : "today.title")}</h2>
       <dl>
         {count("offered")}
         {count("answered")}
