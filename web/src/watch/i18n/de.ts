@@ -134,7 +134,7 @@ const de: WatchTexts = {
   "wall.title": "Lage, an der Wand",
   "wall.everything": "Alle Bereiche",
   "today.title": "Heute",
-  "today.sample": "Heute · Beispieldaten",
+  "today.sample": "Beispieldaten",
   "today.offered": "Eingereiht",
   "today.answered": "Angenommen",
   "today.abandoned": "Abgebrochen",

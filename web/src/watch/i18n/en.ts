@@ -131,7 +131,7 @@ const en = {
   "wall.title": "Wallboard",
   "wall.everything": "All units",
   "today.title": "Today",
-  "today.sample": "Today · Sample data",
+  "today.sample": "Sample data",
   "today.offered": "Offered",
   "today.answered": "Answered",
   "today.abandoned": "Abandoned",

@@ -24,7 +24,10 @@ export function Today({ queues }: { queues: readonly TodayRow[] }) {
   );
   return (
     <section class="card today">
-      <h2>{tWatch(catalog?.sample ? "today.sample" : "today.title")}</h2>
+      <h2>
+        {tWatch("today.title")}
+        {catalog?.sample && <small>{tWatch("today.sample")}</small>}
+      </h2>
       <dl>
         {count("offered")}
         {count("answered")}
