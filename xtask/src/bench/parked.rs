@@ -19,7 +19,11 @@ use crate::load::center::{PASSWORD, PREFIX};
 const WRITERS: u64 = 32;
 /// The longest wait for dormancy or for an offer.
 const PATIENCE: Duration = Duration::from_secs(300);
-pub const SETTINGS: [(&str, &str); 1] = [("HOLDFAST_CREATE__PER_NODE", "0")];
+/// Statistics read each change again for two minutes, also after a restart.
+const FEED_SETTLES: Duration = Duration::from_secs(130);
+/// Indexing is off, because its buffer would hide the differences. `bench reports` measures it.
+pub const SETTINGS: [(&str, &str); 2] =
+    [("HOLDFAST_CREATE__PER_NODE", "0"), ("HOLDFAST_SEARCH__INDEX", "false")];
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -46,6 +50,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let empty = settled_memory(server.pid())?;
     let parked = fill(&server, &center, args.count)?;
     wait_until_dormant(&server)?;
+    wait_for_statistics(&server)?;
     let after_filling = settled_memory(server.pid())?;
     server.kill()?;
     let server = start(&data, &center)?;
@@ -64,6 +69,18 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.bounded("message to offer, p99", p99, ("ms", Bound::Most(100.0)));
     report.figure("message to offer, maximum", times[times.len() - 1], "ms");
     Ok(report)
+}
+
+/// Waits until the statistics of the new conversations are final, so that a restart does not repeat them.
+pub fn wait_for_statistics(server: &Server) -> anyhow::Result<()> {
+    eprintln!("--- waiting for statistics; this takes at least {FEED_SETTLES:?}");
+    let began = now();
+    pause(FEED_SETTLES);
+    while server.metric("holdfast_statistics_behind_seconds")? > 10.0 {
+        ensure!(began.elapsed() < PATIENCE, "statistics are still behind after {PATIENCE:?}");
+        pause(Duration::from_secs(1));
+    }
+    Ok(())
 }
 
 pub fn center(name: &str) -> anyhow::Result<Center> {

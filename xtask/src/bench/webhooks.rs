@@ -38,6 +38,9 @@ pub struct DeadArgs {
     /// Number of dormant conversations
     #[arg(long, default_value_t = 100_000)]
     count: u64,
+    /// Seconds for which the node with the webhook is down, so that its retries become overdue
+    #[arg(long, default_value_t = 120)]
+    downtime: u64,
     /// How long memory is sampled after the restart
     #[arg(long, default_value_t = 60)]
     seconds: u32,
@@ -134,8 +137,13 @@ fn measure(args: &DeadArgs, webhook: &str) -> anyhow::Result<Usage> {
     let server = Server::start_with(&data, &center, (true, &parked::SETTINGS))?;
     parked::fill(&server, &center, args.count)?;
     wait_until_dormant(&server, args.count)?;
+    parked::wait_for_statistics(&server)?;
     let filled = settled_memory(server.pid())?;
     server.kill()?;
+    if !webhook.is_empty() {
+        eprintln!("--- the node is down for {} s", args.downtime);
+        pause(Duration::from_secs(args.downtime));
+    }
     let server = Server::start_with(&data, &center, (false, &parked::SETTINGS))?;
     eprintln!("--- restarted; sampling memory for {} s", args.seconds);
     let (mut restarted, cpu) = (memory(server.pid())?, machine::cpu(server.pid())?);
