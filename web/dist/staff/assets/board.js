@@ -134,6 +134,7 @@ var p = f({
 	"wall.title": "Wallboard",
 	"wall.everything": "All units",
 	"today.title": "Today",
+	"today.sample": "Sample data",
 	"today.offered": "Offered",
 	"today.answered": "Answered",
 	"today.abandoned": "Abandoned",

@@ -71,6 +71,7 @@ var e = {
 	"sum.messages": "Nachrichten",
 	"sum.person": "Person",
 	"status.zone": "Zeiten in {zone}",
+	"status.zones": "Zeiten der Liste in {list}, im Gespräch in {zone}",
 	"contacts.title": "Kontakte",
 	"contacts.open": "Kontakt",
 	"sum.tags": "Tags",

@@ -1,9 +1,9 @@
-import { A as e, At as t, Bn as n, Cn as r, Dt as i, En as a, Et as o, Fn as s, G as c, Gt as l, Ht as u, It as d, Jt as f, K as p, Mn as m, Mt as h, Nt as g, Pt as _, Qt as v, Sn as y, Tn as b, Tt as x, U as ee, Vn as te, Wt as S, Xt as C, Yt as ne, Zt as w, a as re, bn as ie, c as ae, cn as oe, dn as se, dt as ce, f as T, fn as E, ft as le, gn as D, h as ue, i as O, in as k, jn as A, jt as j, k as M, kt as de, ln as N, lt as et, o as tt, on as nt, ot as P, pn as rt, r as F, rn as it, tn as at, tt as ot, un as st, wn as ct, x as lt, xn as ut, zn as I, zt as L } from "./shared.js";
-import { c as dt, l as en, o as tn, s as nn, t as R } from "./contacts.js";
-import { a as rn, b as an, r as on, t as sn } from "./talk.js";
-import { d as cn, i as ln, t as un, v as dn } from "./channels.js";
+import { A as e, At as t, Bn as n, Cn as r, Dt as i, En as a, Et as o, Fn as s, G as c, Gt as l, Ht as u, It as d, Jt as f, K as p, Mn as m, Mt as h, Nt as g, Pt as _, Qt as v, Sn as y, Tn as b, Tt as x, U as ee, Vn as te, Wt as S, Xt as C, Yt as ne, Zt as re, a as ie, bn as ae, c as oe, cn as se, dn as ce, dt as le, f as w, fn as T, ft as ue, gn as E, h as de, i as D, in as et, jn as O, jt as k, k as A, kt as tt, ln as j, lt as nt, o as rt, on as it, ot as M, pn as at, r as N, rn as ot, tn as st, tt as ct, un as lt, wn as ut, x as dt, xn as en, zn as P, zt as F } from "./shared.js";
+import { c as tn, l as nn, o as rn, s as an, t as I } from "./contacts.js";
+import { a as on, b as sn, r as cn, t as ln } from "./talk.js";
+import { d as un, i as dn, t as er, v as tr } from "./channels.js";
 // src/history/contribution.ts
-function er(e, t, n) {
+function nr(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -11,18 +11,29 @@ function er(e, t, n) {
 		denominator: i
 	};
 }
-function tr({ numerator: e, denominator: t = 1 }, n) {
+function rr({ numerator: e, denominator: t = 1 }, n) {
 	let i = e / t;
 	if (!n || !Number.isFinite(i) || n === "count" && i === 1) return "";
-	if (n === "milliseconds") return E(Math.round(i / 1e3));
+	if (n === "milliseconds") return T(Math.round(i / 1e3));
 	let a = n === "ratio" ? "percent" : "decimal";
 	return new Intl.NumberFormat(r.value, {
 		style: a,
 		maximumFractionDigits: 1
 	}).format(i);
 }
+function ir(e, t) {
+	try {
+		return new Intl.DateTimeFormat(r.value, {
+			dateStyle: "medium",
+			timeStyle: "short",
+			timeZone: t
+		}).format(new Date(e));
+	} catch {
+		return e;
+	}
+}
 // src/history/i18n.ts
-var z = ut({
+var L = en({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -94,6 +105,7 @@ var z = ut({
 	"sum.messages": "Messages",
 	"sum.person": "Contact",
 	"status.zone": "Times in {zone}",
+	"status.zones": "List times in {list}, transcript times in {zone}",
 	"contacts.title": "Contacts",
 	"contacts.open": "Contact",
 	"sum.tags": "Tags",
@@ -152,20 +164,20 @@ var z = ut({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => ie(() => import("./history-de.js"), [], import.meta.url) }), nr = "system.sample", rr = A(!1), ir = (e) => e.some((e) => e.type === "created" && nr in e.data || e.type === "data" && nr in e.set), ar = [
+}, { de: () => ae(() => import("./history-de.js"), [], import.meta.url) }), ar = "system.sample", or = O(!1), sr = (e) => e.some((e) => e.type === "created" && ar in e.data || e.type === "data" && ar in e.set), cr = [
 	"agent",
 	"queue",
 	"service",
 	"channel",
 	"tag",
 	"missed_deadline"
-], B = {
+], R = {
 	conversations: [
 		"q",
 		"from",
 		"to",
 		"contact",
-		...ar,
+		...cr,
 		"state",
 		"disposition"
 	],
@@ -185,73 +197,73 @@ var z = ut({
 		"service_level",
 		"unit",
 		"bot",
-		...ar
+		...cr
 	]
-}, or = [
+}, lr = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], V = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", H = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
-function U(e) {
-	let t = (t) => t === "tag" ? H(e) : [e[t] ?? ""].filter(Boolean);
-	return B[V(e)].flatMap((e) => t(e).map((t) => [e, t]));
+], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ur = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+function V(e) {
+	let t = (t) => t === "tag" ? B(e) : [e[t] ?? ""].filter(Boolean);
+	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var sr = [
+var dr = [
 	"open",
 	"offline",
 	"closed"
-], W = /^\d{4}-\d{2}-\d{2}$/, cr = (e) => W.test(e);
-function lr(e, t = 0) {
-	if (!W.test(e)) return null;
+], H = /^\d{4}-\d{2}-\d{2}$/, ei = (e) => H.test(e);
+function ti(e, t = 0) {
+	if (!H.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ur(e) {
+function ni(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function dr(e) {
+function ri(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ur(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${ni(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
-function G(e, t) {
-	let n = lr(t, +(e === "to"));
-	return n ? dr(n) : "";
+function U(e, t) {
+	let n = ti(t, +(e === "to"));
+	return n ? ri(n) : "";
 }
-function K(e, t) {
-	if (W.test(t)) return t;
+function W(e, t) {
+	if (H.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ur(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : ni(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ei(e) {
+function ii(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function ti(e) {
-	let t = new URLSearchParams(), n = V(e) !== "figure";
-	for (let r of B[V(e)]) {
+function ai(e) {
+	let t = new URLSearchParams(), n = z(e) !== "figure";
+	for (let r of R[z(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = ei(i);
+				let [e, n] = ii(i);
 				t.set(`contact.${e}`, n);
-			} else n && W.test(i) && (r === "from" || r === "to") ? t.set(r, G(r, i)) : t.set(r, i);
+			} else n && H.test(i) && (r === "from" || r === "to") ? t.set(r, U(r, i)) : t.set(r, i);
 		}
 	}
 	return t;
 }
-function ni({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(W.test(t) && t === e);
+function G({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(H.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var ri = 1e3, q = () => t.value && !j() ? "contact" : "q";
-function ii() {
-	let e = s(null), t = q(), n = O.value[t] ?? "", r = t === "contact" ? "find" : V(O.value) === "items" ? "items" : "text";
-	I(() => {
+var oi = 1e3, K = () => t.value && !k() ? "contact" : "q";
+function si() {
+	let e = s(null), t = K(), n = D.value[t] ?? "", r = t === "contact" ? "find" : z(D.value) === "items" ? "items" : "text";
+	P(() => {
 		e.current && e.current.value !== n && (e.current.value = n);
 	}, [n]);
-	let i = () => F({
+	let i = () => N({
 		[t]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
@@ -263,32 +275,32 @@ function ii() {
 			e.preventDefault(), i();
 		},
 		children: [
-			x(le, {}),
+			x(ue, {}),
 			x("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: ri,
-				"aria-label": z(`${r}.label`),
-				placeholder: z(`${r}.hint`),
+				maxLength: oi,
+				"aria-label": L(`${r}.label`),
+				placeholder: L(`${r}.hint`),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && n && i();
 				}
 			}),
-			x(M, {
+			x(A, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: z("find.go")
+				children: L("find.go")
 			}),
-			t === "q" && x(ai, {})
+			t === "q" && x(ci, {})
 		]
 	});
 }
-function ai() {
-	return x(T, {
-		label: z("help.title"),
-		icon: ot,
+function ci() {
+	return x(w, {
+		label: L("help.title"),
+		icon: ct,
 		form: !0,
 		class: "bare",
 		children: x("div", {
@@ -297,16 +309,16 @@ function ai() {
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => x("div", { children: [x("dt", { children: x("code", { children: z(`help.${e}Example`) }) }), x("dd", { children: z(`help.${e}`) })] }, e)) }), x("p", {
+			].map((e) => x("div", { children: [x("dt", { children: x("code", { children: L(`help.${e}Example`) }) }), x("dd", { children: L(`help.${e}`) })] }, e)) }), x("p", {
 				class: "soft",
-				children: z("help.more")
+				children: L("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var oi = (e, t) => {
-	let n = K(e, t);
+var li = (e, t) => {
+	let n = W(e, t);
 	if (!n) return t;
 	let i = new Date(`${n}T12:00:00`), a = {
 		day: "numeric",
@@ -314,42 +326,30 @@ var oi = (e, t) => {
 		...i.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
 	return new Intl.DateTimeFormat(r.value, a).format(i);
-};
-function si(e, t) {
-	try {
-		return new Intl.DateTimeFormat(r.value, {
-			dateStyle: "medium",
-			timeStyle: "short",
-			timeZone: t
-		}).format(new Date(e));
-	} catch {
-		return e;
-	}
-}
-var ci = (e) => e === "web" ? z("filter.web") : de(e);
-function li(e, t, n = "") {
+}, ui = (e) => e === "web" ? L("filter.web") : tt(e);
+function di(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return z(`filter.${e}Is`, { day: n && !cr(t) ? si(t, n) : oi(e, t) });
+		case "to": return L(`filter.${e}Is`, { day: n && !ei(t) ? ir(t, n) : li(e, t) });
 		case "agent":
 		case "bot": return o(t);
 		case "queue": return g(t);
 		case "service": return d(t);
-		case "unit": return k(t);
-		case "channel": return ci(t);
-		case "tag": return L(t);
+		case "unit": return et(t);
+		case "channel": return ui(t);
+		case "tag": return F(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? z(`state.${t}`) : t;
+		].includes(t) ? L(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = or.find((e) => e === t);
-			return e ? z(`missed.${e}`) : t;
+			let e = lr.find((e) => e === t);
+			return e ? L(`missed.${e}`) : t;
 		}
 		case "disposition": return _(t);
-		case "time": return t === "business" ? z("figure.business") : "";
+		case "time": return t === "business" ? L("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
@@ -359,19 +359,19 @@ function li(e, t, n = "") {
 		case "zone": return t;
 	}
 }
-function ui() {
-	let e = U(O.value).filter(([e]) => e !== q());
+function ea() {
+	let e = V(D.value).filter(([e]) => e !== K());
 	return x(n, { children: e.map(([e, t]) => {
-		let n = li(e, t), r = z("filter.away", { filter: `${z(`filter.${e}`)} ${y(n)}` });
+		let n = di(e, t), r = L("filter.away", { filter: `${L(`filter.${e}`)} ${y(n)}` });
 		return x("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": r,
 			title: r,
-			onClick: () => F(function(e, t, n) {
-				let r = t === "tag" ? H(e).filter((e) => e !== n) : [];
+			onClick: () => N(function(e, t, n) {
+				let r = t === "tag" ? B(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(O.value, e, t), { step: !0 }),
+			}(D.value, e, t), { step: !0 }),
 			children: [x("span", {
 				dir: "auto",
 				children: n
@@ -380,61 +380,61 @@ function ui() {
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function di({ text: e }) {
-	let { contacts: t } = tn(e), r = b(null), i = () => r.value = null;
+function ta({ text: e }) {
+	let { contacts: t } = rn(e), r = b(null), i = () => r.value = null;
 	return x(n, { children: [t.length > 0 && x("ul", {
 		class: "contact-hits",
-		"aria-label": z("contacts.title"),
+		"aria-label": L("contacts.title"),
 		children: t.map((e) => x("li", { children: x("button", {
 			type: "button",
 			class: "button bare",
 			onClick: () => r.value = e,
 			children: [
-				x(P, {}),
+				x(M, {}),
 				x("b", {
 					class: "cut",
 					dir: "auto",
-					children: dt(e)
+					children: tn(e)
 				}),
 				x("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: nn(e)
+					children: an(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), r.value && x(R, {
+	}), r.value && x(I, {
 		summary: r.value,
 		onOpen: ({ session: e }) => {
-			i(), F({ session: e }, { step: !0 });
+			i(), N({ session: e }, { step: !0 });
 		},
 		onClose: i
 	})] });
 }
 // src/history/finder/Figure.tsx
-function ea() {
-	let e = O.value;
+function na() {
+	let e = D.value;
 	return x(n, { children: [x("header", {
 		class: "figure-heading",
 		children: [x("div", {
 			class: "grow",
 			children: [x("p", {
 				class: "small-text soft",
-				children: z("figure.title")
+				children: L("figure.title")
 			}), x("h2", {
 				dir: "auto",
-				children: e.label ?? k(e.metric ?? "")
+				children: e.label ?? et(e.metric ?? "")
 			})]
-		}), x(M, {
+		}), x(A, {
 			small: !0,
-			onClick: () => F(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: z("figure.leave")
+			onClick: () => N(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
+			children: L("figure.leave")
 		})]
 	}), x("ul", {
 		class: "chips",
-		"aria-label": z("figure.filters"),
-		children: U(e).map(([t, n]) => {
-			let r = li(t, n, e.zone);
+		"aria-label": L("figure.filters"),
+		children: V(e).map(([t, n]) => {
+			let r = di(t, n, e.zone);
 			return r && x("li", {
 				class: "chip",
 				dir: "auto",
@@ -444,7 +444,7 @@ function ea() {
 	})] });
 }
 // src/history/finder/Filters.tsx
-var ta = [
+var ra = [
 	"contact",
 	"queue",
 	"service",
@@ -452,41 +452,41 @@ var ta = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], na = 8;
-function ra() {
-	return x(T, {
-		label: z("filter.add"),
-		icon: et,
+], ia = 8;
+function aa() {
+	return x(w, {
+		label: L("filter.add"),
+		icon: nt,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: x(ia, { held: O.value }, JSON.stringify(O.value))
+		children: x(oa, { held: D.value }, JSON.stringify(D.value))
 	});
 }
-function ia({ held: n }) {
+function oa({ held: n }) {
 	let r = b(n.agent ? o(n.agent) : ""), i = b(""), a = (t.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = V(n) === "items", c = (e) => {
-		let t = new FormData(e), r = (e) => String(t.get(e) ?? "").trim(), o = r("agent"), c = rn(a, o);
+	})), s = z(n) === "items", c = (e) => {
+		let t = new FormData(e), r = (e) => String(t.get(e) ?? "").trim(), o = r("agent"), c = on(a, o);
 		if (o && a.length && !c) {
-			i.value = z("filter.unknown", { name: y(o) });
+			i.value = L("filter.unknown", { name: y(o) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
-		let l = ta.filter((e) => t.has(e)).map((e) => [e, r(e)]);
-		F({
+		let l = ra.filter((e) => t.has(e)).map((e) => [e, r(e)]);
+		N({
 			...Object.fromEntries(l),
-			from: G("from", r("from")),
-			to: G("to", r("to")),
+			from: U("from", r("from")),
+			to: U("to", r("to")),
 			...s ? {} : { agent: c?.value ?? o },
-			tag: [...H(n), r("tag")].filter(Boolean).join(","),
+			tag: [...B(n), r("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
 	return x("form", {
-		"aria-label": z("filter.title"),
+		"aria-label": L("filter.title"),
 		onSubmit: (e) => {
 			e.preventDefault(), c(e.currentTarget);
 		},
@@ -494,90 +494,90 @@ function ia({ held: n }) {
 			x("div", {
 				class: "two",
 				children: [x(e, {
-					label: z("filter.from"),
+					label: L("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: K("from", n.from ?? "")
+					defaultValue: W("from", n.from ?? "")
 				}), x(e, {
-					label: z("filter.to"),
+					label: L("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: K("to", n.to ?? "")
+					defaultValue: W("to", n.to ?? "")
 				})]
 			}),
-			!s && q() === "q" && x(e, {
-				label: z("filter.contact"),
-				hint: z("find.hint"),
+			!s && K() === "q" && x(e, {
+				label: L("filter.contact"),
+				hint: L("find.hint"),
 				name: "contact",
 				defaultValue: n.contact ?? ""
 			}),
-			!s && S.value && x(oa, {
+			!s && S.value && x(ca, {
 				agents: a,
 				text: r,
 				trouble: i
 			}),
-			!s && x(aa, { held: n }),
-			x(M, {
+			!s && x(sa, { held: n }),
+			x(A, {
 				type: "submit",
 				primary: !0,
-				children: z("filter.go")
+				children: L("filter.go")
 			})
 		]
 	});
 }
-function aa({ held: e }) {
-	let r = t.value, a = [...new Set(r?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), o = ["web", ...(r?.channels ?? []).map(({ channel: e }) => e)], s = H(e), c = s.length < na ? i().filter((e) => !s.includes(e)) : [], l = z("filter.any");
+function sa({ held: e }) {
+	let r = t.value, a = [...new Set(r?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), o = ["web", ...(r?.channels ?? []).map(({ channel: e }) => e)], s = B(e), c = s.length < ia ? i().filter((e) => !s.includes(e)) : [], l = L("filter.any");
 	return x("div", {
 		class: "two",
 		children: [
-			x(J, {
+			x(q, {
 				name: "queue",
 				held: e,
 				any: l,
 				all: r?.queues.map(({ queue: e }) => [e, g(e)])
 			}),
-			x(J, {
+			x(q, {
 				name: "service",
 				held: e,
 				any: l,
 				all: r?.services.map(({ service: e }) => [e, d(e)])
 			}),
-			x(J, {
+			x(q, {
 				name: "state",
 				held: e,
 				any: l,
-				all: sr.map((e) => [e, z(`state.${e}`)])
+				all: dr.map((e) => [e, L(`state.${e}`)])
 			}),
-			x(J, {
+			x(q, {
 				name: "disposition",
 				held: e,
 				any: l,
 				all: a.length ? a.map((e) => [e, _(e)]) : void 0
 			}),
-			j() && x(n, { children: [x(J, {
+			k() && x(n, { children: [x(q, {
 				name: "channel",
 				held: e,
 				any: l,
-				all: o.map((e) => [e, ci(e)])
-			}), x(J, {
+				all: o.map((e) => [e, ui(e)])
+			}), x(q, {
 				name: "missed_deadline",
 				held: e,
 				any: l,
-				all: or.map((e) => [e, z(`deadline.${e}`)])
+				all: lr.map((e) => [e, L(`deadline.${e}`)])
 			})] }),
-			c.length > 0 && x(J, {
+			c.length > 0 && x(q, {
 				name: "tag",
 				held: {},
 				any: l,
-				all: c.map((e) => [e, L(e)])
+				all: c.map((e) => [e, F(e)])
 			})
 		]
 	});
 }
-function oa({ agents: e, text: t, trouble: n }) {
-	return x(on, {
+function ca({ agents: e, text: t, trouble: n }) {
+	return x(cn, {
 		name: "agent",
-		label: z("filter.agent"),
+		label: L("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -586,8 +586,8 @@ function oa({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function J({ name: t, held: n, any: r, all: i }) {
-	let a = n[t] ?? "", o = z(`filter.${t}`);
+function q({ name: t, held: n, any: r, all: i }) {
+	let a = n[t] ?? "", o = L(`filter.${t}`);
 	if (!i) return x(e, {
 		label: o,
 		name: t,
@@ -609,44 +609,44 @@ function J({ name: t, held: n, any: r, all: i }) {
 	}, s.length);
 }
 // src/history/opening.ts
-var sa = 20, ca = 5, la = 3, ua = 200;
-function da(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = ln(e).events.find((e) => ue(e) && t.some(({ party: t }) => t === e.by)), r = ((n && ue(n)) ?? "").slice(0, ua);
+var la = 20, ua = 5, da = 3, eo = 200;
+function to(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = dn(e).events.find((e) => de(e) && t.some(({ party: t }) => t === e.by)), r = ((n && de(n)) ?? "").slice(0, eo);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
-		isSample: ir(e)
+		isSample: sr(e)
 	};
 }
-async function eo(e, t) {
+async function no(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < ca && t(); r += 1) {
+	for (let r = 0, i = 0; r < ua && t(); r += 1) {
 		let t = await u("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: sa,
+				limit: la,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || da(n).text) break;
+		if (n.push(...t.events), !t.more || to(n).text) break;
 		i = t.next;
 	}
-	return da(n);
+	return to(n);
 }
-var Y = [];
+var J = [];
 // src/history/finder/ResultLink.tsx
-function to({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let a = O.value[e], o = se(r, Date.now()) < 2;
+function ro({ parameter: e, id: t, title: n, at: r, children: i }) {
+	let a = D.value[e], o = ce(r, Date.now()) < 2, s = ur(D.value);
 	return x("li", { children: x("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...O.value,
+			...D.value,
 			[e]: t
 		})}`,
 		"aria-current": a === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), F({ [e]: t }, { step: !a }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), N({ [e]: t }, { step: !a }));
 		},
 		children: [
 			x("b", {
@@ -656,15 +656,15 @@ function to({ parameter: e, id: t, title: n, at: r, children: i }) {
 			}),
 			x("time", {
 				dateTime: r,
-				title: rt(r),
-				children: o ? `${N(r)}, ${D(r)}` : N(r)
+				title: s || at(r),
+				children: s ? ir(r, s) : o ? `${j(r)}, ${E(r)}` : j(r)
 			}),
 			i
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function no({ snippets: e }) {
+function io({ snippets: e }) {
 	return x(n, { children: e.map(({ parts: e }, t) => x("span", {
 		class: "snippet",
 		dir: "auto",
@@ -672,32 +672,32 @@ function no({ snippets: e }) {
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var ro = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", io = [
+var ao = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", oo = [
 	"new",
 	"open",
 	"offline"
 ];
-function ao({ head: e, contribution: t }) {
+function so({ head: e, contribution: t }) {
 	let { session: n, service: r, queue: i, agents: a, disposition: s, started: c, messages: l, state: u } = e, f = b(null);
-	I(() => {
+	P(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (Y.length < la ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => w(() => eo(e, t))).catch(() => null);
-			return Y.push(n), n;
+			let n = (J.length < da ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => re(() => no(e, t))).catch(() => null);
+			return J.push(n), n;
 		}(n, () => e).then((t) => {
-			e && t && (f.value = t, t.isSample && (rr.value = !0));
+			e && t && (f.value = t, t.isSample && (or.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [n, l]);
-	let p = i ? g(i) : d(r), m = s && _(s) || (io.includes(u) ? z(`state.${u}`) : ""), h = ro(e, f.value?.nick) || z("finds.customer");
-	return x(to, {
+	let p = i ? g(i) : d(r), m = s && _(s) || (oo.includes(u) ? L(`state.${u}`) : ""), h = ao(e, f.value?.nick) || L("finds.customer");
+	return x(ro, {
 		parameter: "session",
 		id: n,
 		title: h,
 		at: c,
 		children: [
-			e.snippets?.length ? x(no, { snippets: e.snippets }) : x("span", {
+			e.snippets?.length ? x(io, { snippets: e.snippets }) : x("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: f.value?.text
@@ -705,7 +705,7 @@ function ao({ head: e, contribution: t }) {
 			x("span", {
 				class: "cut",
 				children: [
-					x(dn, { channel: e.channel }),
+					x(tr, { channel: e.channel }),
 					" ",
 					[p, a.map(o).join(", ")].filter(Boolean).join(", ")
 				]
@@ -713,20 +713,20 @@ function ao({ head: e, contribution: t }) {
 			x("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? x("b", { children: t }) : m || z("finds.messages", { count: l })
+				children: t ? x("b", { children: t }) : m || L("finds.messages", { count: l })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function oo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return x(to, {
+function co({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
+	return x(ro, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? x(no, { snippets: r }) : x("span", {
+			r.length > 0 ? x(io, { snippets: r }) : x("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
@@ -738,221 +738,221 @@ function oo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
 			}),
 			x("span", {
 				class: "end",
-				children: en(e.kind)
+				children: nn(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var so = 500, co = 1e6, X = A(null);
-async function Z(e) {
+var lo = 500, uo = 1e6, Y = O(null);
+async function X(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${l.peek()?.token ?? ""}` }, r = await fetch(new URL(e, at), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${l.peek()?.token ?? ""}` }, r = await fetch(new URL(e, st), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
 		if (r && r.status < 500 && r.status !== 429) throw new C(r.status, await r.json().catch(() => null));
 		if (t === 8) throw new C(r?.status ?? 0);
-		await it(250 * 2 ** t);
+		await ot(250 * 2 ** t);
 	}
 }
-var lo = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof C && !t.retryable ? Z(e) : Promise.reject(t));
-function Q(e, t, n) {
+var es = (e) => X(`${e}&bom=true`).catch((t) => t instanceof C && !t.retryable ? X(e) : Promise.reject(t));
+function Z(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
 		href: r,
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var uo = (e) => e.slice(e.indexOf("\n") + 1), es = (e) => e.split("\n").length - 1;
-async function ts(e, t) {
-	X.value = { rows: 0 };
-	let n = ti(e);
-	n.set("limit", String(so)), n.set("format", t);
+var ts = (e) => e.slice(e.indexOf("\n") + 1), ns = (e) => e.split("\n").length - 1;
+async function rs(e, t) {
+	Y.value = { rows: 0 };
+	let n = ai(e);
+	n.set("limit", String(lo)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? lo : Z)(`v1/records?${n}`), o;
-			if (X.value === null) return !1;
+			let a = await (i && t === "csv" ? es : X)(`v1/records?${n}`), o;
+			if (Y.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : uo(t)), o = es(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : ts(t)), o = ns(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (X.value = { rows: X.value.rows + o }, X.value.rows >= co) break;
+			if (Y.value = { rows: Y.value.rows + o }, Y.value.rows >= uo) break;
 		}
-		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
+		return t === "csv" ? Z(r, "text/csv;charset=utf-8", "conversations.csv") : Z([
 			"[\n",
 			r.join(",\n"),
 			"\n]\n"
 		], "application/json", "conversations.json"), !0;
 	} finally {
-		X.value = null;
+		Y.value = null;
 	}
 }
-async function ns(e, t) {
-	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
-	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
+async function is(e, t) {
+	let n = await X(`v1/records/${e}/transcript?format=${t}`);
+	Z([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function rs() {
+function as() {
 	let e = b(!1), t = (t) => {
-		e.value = !1, ts(O.value, t).catch(() => e.value = !0);
+		e.value = !1, rs(D.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? x("span", {
+	return Y.value ? x("span", {
 		class: "row",
 		role: "status",
-		children: [z("save.goes", { count: X.value.rows }), x(M, {
+		children: [L("save.goes", { count: Y.value.rows }), x(A, {
 			bare: !0,
 			small: !0,
-			onClick: () => X.value = null,
-			children: z("save.stop")
+			onClick: () => Y.value = null,
+			children: L("save.stop")
 		})]
 	}) : x(n, { children: [e.value && x("span", {
 		role: "alert",
-		children: z("save.failed")
-	}), x(T, {
-		label: z("save.title"),
+		children: L("save.failed")
+	}), x(w, {
+		label: L("save.title"),
 		icon: p,
 		worded: !0,
-		children: [x(M, {
+		children: [x(A, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: z("save.csv")
-		}), x(M, {
+			children: L("save.csv")
+		}), x(A, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: z("save.json")
+			children: L("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
-function is() {
+function os() {
 	return x("fieldset", {
 		class: "switch views",
 		children: [x("legend", {
 			class: "unseen",
-			children: z("view.title")
+			children: L("view.title")
 		}), ["conversations", "items"].map((e) => x("label", { children: [x("input", {
 			type: "radio",
 			name: "view",
-			checked: V(O.value) === e,
-			onChange: () => F({
+			checked: z(D.value) === e,
+			onChange: () => N({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), z(`view.${e}`)] }, e))]
+		}), L(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
-function as({ finds: e }) {
-	let t = e.results.value, n = e.state.value, r = V(O.value), i = function(e) {
-		let t = lt(async () => e ? u("GET /v1/statistics/metrics", {}) : null, e).data.value;
+function ss({ finds: e }) {
+	let t = !G(D.value), n = t ? e.results.value : [], r = z(D.value), i = function(e) {
+		let t = dt(async () => e ? u("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(O.value.metric ?? "");
+	}(D.value.metric ?? "");
 	return x("section", {
 		class: "finder",
-		"aria-label": z("finds.title"),
+		"aria-label": L("finds.title"),
 		children: [
-			x(r === "figure" ? ea : os, {}),
+			x(r === "figure" ? na : cs, {}),
 			x("div", {
 				class: "count-line",
 				children: [
 					x("span", {
 						role: "status",
-						children: ss(e)
+						children: t && ls(e)
 					}),
-					rr.value && x("span", {
+					or.value && x("span", {
 						class: "chip sample",
-						children: z("sample")
+						children: L("sample")
 					}),
-					t.length > 0 && r === "conversations" && x(rs, {})
+					n.length > 0 && r === "conversations" && x(as, {})
 				]
 			}),
 			x("div", {
 				role: "status",
 				children: [e.completeFrom.value && x("p", {
 					class: "notice",
-					children: z("finds.incomplete", { time: st(e.completeFrom.value) })
+					children: L("finds.incomplete", { time: lt(e.completeFrom.value) })
 				}), e.unlisted.value > 0 && x("p", {
 					class: "notice",
-					children: z("figure.unlisted", { count: e.unlisted.value })
+					children: L("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
 			x("div", {
 				class: "roll-list",
 				children: [
-					x(cs, { finds: e }),
-					x("ul", { children: t.map((e) => "head" in e ? x(ao, {
+					x(us, { finds: e }),
+					x("ul", { children: n.map((e) => "head" in e ? x(so, {
 						head: e.head,
-						contribution: e.share && tr(e.share, i)
-					}, e.id) : x(oo, { found: e.found }, e.id)) }),
-					n === "more" && x(ls, { finds: e })
+						contribution: e.share && rr(e.share, i)
+					}, e.id) : x(co, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && x(ds, { finds: e })
 				]
 			})
 		]
 	});
 }
-function os() {
-	let { q: e, contact: t } = O.value, r = V(O.value) === "items";
+function cs() {
+	let { q: e, contact: t } = D.value, r = z(D.value) === "items";
 	return x(n, { children: [
-		x(ii, {}),
-		(r || j() && S.value) && x(is, {}),
-		j() && !r && x(di, { text: t ?? e ?? "" }),
+		x(si, {}),
+		(r || k() && S.value) && x(os, {}),
+		k() && !r && x(ta, { text: t ?? e ?? "" }),
 		x("div", {
 			class: "chips",
-			children: [x(ui, {}), x(ra, {})]
+			children: [x(ea, {}), x(aa, {})]
 		})
 	] });
 }
-function ss({ state: e, results: t, total: n, isSlow: r }) {
+function ls({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return z(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? z("finds.some", { count: i }) : z(V(O.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? L("finds.some", { count: i }) : L(z(D.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function cs({ finds: e }) {
-	let t = V(O.value), n = U(O.value).length > 0, r = n && t !== "figure" && x(M, {
-		onClick: () => F(Object.fromEntries(B[t].map((e) => [e, ""])), { step: !0 }),
-		children: z("filter.allAway")
+function us({ finds: e }) {
+	let t = z(D.value), n = V(D.value).length > 0, r = n && t !== "figure" && x(A, {
+		onClick: () => N(Object.fromEntries(R[t].map((e) => [e, ""])), { step: !0 }),
+		children: L("filter.allAway")
 	});
-	if (ni(O.value)) return x($, {
-		title: z("finds.backwards"),
-		how: z("finds.backwardsHow"),
+	if (G(D.value)) return x(Q, {
+		title: L("finds.backwards"),
+		how: L("finds.backwardsHow"),
 		more: r
 	});
 	if (e.state.value === "refused") {
 		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
 		if (i === "search_unavailable") {
-			let t = x(M, {
+			let t = x(A, {
 				onClick: () => void e.reload(),
-				children: z("sheet.again")
+				children: L("sheet.again")
 			});
-			return x($, {
-				title: z("finds.unavailable"),
-				how: z("finds.unavailableHow"),
+			return x(Q, {
+				title: L("finds.unavailable"),
+				how: L("finds.unavailableHow"),
 				more: t
 			});
 		}
-		let o = z("finds.refusedHow", { detail: y((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? z("finds.badText") : o;
-		return x($, {
-			title: z("finds.refused"),
+		let o = L("finds.refusedHow", { detail: y((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? L("finds.badText") : o;
+		return x(Q, {
+			title: L("finds.refused"),
 			how: s,
 			more: r
 		});
 	}
 	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : O.value.q ? "text.noneHow" : `${a}.${i}How`;
-	return x($, {
-		title: z(`${a}.${i}`),
-		how: z(o),
+	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : D.value.q ? "text.noneHow" : `${a}.${i}How`;
+	return x(Q, {
+		title: L(`${a}.${i}`),
+		how: L(o),
 		more: r
 	});
 }
-function $({ title: e, how: t, more: n }) {
+function Q({ title: e, how: t, more: n }) {
 	return x("div", {
 		class: "empty",
 		role: "status",
@@ -963,9 +963,9 @@ function $({ title: e, how: t, more: n }) {
 		]
 	});
 }
-function ls({ finds: e }) {
+function ds({ finds: e }) {
 	let t = s(null);
-	return I(() => {
+	return P(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
@@ -974,18 +974,18 @@ function ls({ finds: e }) {
 	}, []), x("div", {
 		ref: t,
 		class: "more",
-		children: x(M, {
+		children: x(A, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: z("finds.more")
+			children: L("finds.more")
 		})
 	});
 }
 // src/history/results.ts
-var us = 50, ds = 20;
-async function ec(e, t, n) {
+var ec = 50, tc = 20;
+async function nc(e, t, n) {
 	let r = {
-		limit: t.has("q") ? ds : us,
+		limit: t.has("q") ? tc : ec,
 		...n ? { cursor: n } : {}
 	}, i = {
 		...Object.fromEntries(t),
@@ -1030,24 +1030,23 @@ async function ec(e, t, n) {
 		}
 	}
 }
-function tc(e, t, n) {
+function rc(e, t, n) {
 	let r = new Map(e.map((e) => [e.id, e]));
 	for (let e of t) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: er(n, t.share, e.share)
+			share: nr(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
-	return [...r.values()];
+	return n ? [...r.values()].sort((e, t) => ic(t) - ic(e)) : [...r.values()];
 }
-// src/history/finds.ts
-var nc = class {
+var ic = (e) => Date.parse("head" in e ? e.head.started : e.found.at), ac = class {
 	constructor() {
-		v(this, "results", A([])), v(this, "state", A("asks")), v(this, "refusal", A(null)), v(this, "total", A(null)), v(this, "completeFrom", A("")), v(this, "unlisted", A(0)), v(this, "isSlow", A(!1)), v(this, "view", "conversations"), v(this, "asked", ""), v(this, "cursor", null), v(this, "turn", 0);
+		v(this, "results", O([])), v(this, "state", O("asks")), v(this, "refusal", O(null)), v(this, "total", O(null)), v(this, "completeFrom", O("")), v(this, "unlisted", O(0)), v(this, "isSlow", O(!1)), v(this, "view", "conversations"), v(this, "asked", ""), v(this, "cursor", null), v(this, "turn", 0);
 	}
 	async search(e) {
-		let [t, n] = [V(e), ti(e).toString()];
+		let [t, n] = [z(e), ai(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1061,12 +1060,12 @@ var nc = class {
 		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await w(() => ec(n, r, t), (t) => {
+			let i = await re(() => nc(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
-			this.results.value = tc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+			this.results.value = rc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
 			if (!(t instanceof C) || e !== this.turn) return;
 			t.status === 401 && f(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
@@ -1074,39 +1073,39 @@ var nc = class {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, rc = "search-match", ic = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, ac = /[\p{L}\p{M}]/u, oc = /\p{N}/u, sc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
-function cc(e = "", t = "") {
+}, oc = "search-match", sc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, cc = /[\p{L}\p{M}]/u, lc = /\p{N}/u, uc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
+function dc(e = "", t = "") {
 	let n = (n) => n.test(e) && n.test(t);
-	return !ic.test(e + t) && (n(ac) || n(oc));
+	return !sc.test(e + t) && (n(cc) || n(lc));
 }
-function lc(e, t) {
+function el(e, t) {
 	let n = [];
 	for (let r = t ? e.indexOf(t) : -1; r >= 0; r = e.indexOf(t, r + t.length)) {
 		let i = r + t.length;
-		!cc(e[r - 1], e[r]) && !cc(e[i - 1], e[i]) && n.push([r, i]);
+		!dc(e[r - 1], e[r]) && !dc(e[i - 1], e[i]) && n.push([r, i]);
 	}
 	return n;
 }
-function uc(e, t) {
+function tl(e, t) {
 	let n = [], r = document.createTreeWalker(e, NodeFilter.SHOW_TEXT);
 	for (let e = r.nextNode(); e; e = r.nextNode()) {
 		if (e.parentElement?.closest(".at, .author")) continue;
 		let r = e.nodeValue ?? "";
-		for (let [i, a] of [...new Set(t)].flatMap((e) => lc(r, e))) {
+		for (let [i, a] of [...new Set(t)].flatMap((e) => el(r, e))) {
 			let t = new Range();
 			t.setStart(e, i), t.setEnd(e, a), n.push(t);
 		}
 	}
 	return n;
 }
-function dc(e, t) {
-	I(() => {
+function $(e, t) {
+	P(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of n.querySelectorAll(e)) for (let e of uc(i, t)) r.add(e);
-			CSS.highlights.set(rc, r);
+			for (let i of n.querySelectorAll(e)) for (let e of tl(i, t)) r.add(e);
+			CSS.highlights.set(oc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
@@ -1114,52 +1113,52 @@ function dc(e, t) {
 			childList: !0,
 			subtree: !0
 		}), () => {
-			i.disconnect(), CSS.highlights.delete(rc);
+			i.disconnect(), CSS.highlights.delete(oc);
 		};
 	}, [e, t.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
-function el({ found: e }) {
+function nl({ found: e }) {
 	return x("section", {
 		class: "sheet",
-		"aria-label": z("items.sheet"),
-		children: e ? x(tl, { found: e }, e.item.item_id) : x("div", {
+		"aria-label": L("items.sheet"),
+		children: e ? x(rl, { found: e }, e.item.item_id) : x("div", {
 			class: "empty",
 			role: "status",
-			children: x("p", { children: z("items.choose") })
+			children: x("p", { children: L("items.choose") })
 		})
 	});
 }
-function tl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets: a } }) {
+function rl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets: a } }) {
 	let o = b(!1), s = () => o.value = !1;
-	return dc(".item-text", a.flatMap(sc)), x(n, { children: [
+	return $(".item-text", a.flatMap(uc)), x(n, { children: [
 		x("header", { children: [
-			x(M, {
+			x(A, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: z("sheet.back"),
-				onClick: () => F({ item: "" }),
-				children: x(ce, { class: "back-arrow" })
+				iconLabel: L("sheet.back"),
+				onClick: () => N({ item: "" }),
+				children: x(le, { class: "back-arrow" })
 			}),
 			x("h2", {
 				class: "cut",
 				dir: "auto",
-				children: i || z("finds.customer")
+				children: i || L("finds.customer")
 			}),
 			x("span", {
 				class: "soft cut grow",
 				children: [
-					en(e.kind),
-					N(t),
-					D(t)
+					nn(e.kind),
+					j(t),
+					E(t)
 				].join(", ")
 			}),
-			x(M, {
+			x(A, {
 				bare: !0,
-				icon: P,
+				icon: M,
 				onClick: () => o.value = !0,
-				children: z("contacts.open")
+				children: L("contacts.open")
 			})
 		] }),
 		x("article", {
@@ -1170,17 +1169,17 @@ function tl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets:
 				children: e.title
 			}), x("p", {
 				dir: "auto",
-				children: x(an, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: x(sn, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		o.value && x(R, {
+		o.value && x(I, {
 			summary: {
 				contact_id: r,
 				names: i ? [i] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				s(), F({
+				s(), N({
 					tab: "",
 					item: "",
 					session: e
@@ -1191,48 +1190,48 @@ function tl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets:
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function nl({ head: e, name: t }) {
+function il({ head: e, name: t }) {
 	let r = b(!1), i = () => r.value = !1;
-	return x(n, { children: [x(M, {
+	return x(n, { children: [x(A, {
 		bare: !0,
-		icon: P,
+		icon: M,
 		onClick: () => r.value = !0,
-		children: z("contacts.open")
-	}), r.value && x(R, {
+		children: L("contacts.open")
+	}), r.value && x(I, {
 		summary: {
 			contact_id: e.contact_id,
 			names: [t],
 			identifiers: []
 		},
-		actions: x(cn, {
+		actions: x(un, {
 			session: e.session,
 			name: t,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			i(), F({ session: e }, { step: !0 });
+			i(), N({ session: e }, { step: !0 });
 		},
 		onClose: i
 	})] });
 }
 // src/history/sheet/Matches.tsx
-var rl = [
+var al = [
 	"message",
 	"note",
 	"notice"
 ];
-function il(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = lt(async () => t ? u("GET /v1/records/{session}/matches", {
+function ol(e, t) {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = dt(async () => t ? u("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => rl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = b(0), c = o[s.value];
-	dc([
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => al.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = b(0), c = o[s.value];
+	$([
 		"header h2",
 		".figures dd",
 		...o.map((e) => `[data-seq="${e}"]`)
-	].join(), i), I(() => {
+	].join(), i), P(() => {
 		s.value = 0;
-	}, [t]), I(() => {
+	}, [t]), P(() => {
 		let e = document.querySelector(`.sheet [data-seq="${c}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
 	}, [c]);
@@ -1244,31 +1243,31 @@ function il(e, t) {
 		move: l
 	};
 }
-function al({ steps: { count: e, index: t, move: n } }) {
+function sl({ steps: { count: e, index: t, move: n } }) {
 	return e === 0 ? null : x("div", {
 		class: "match-steps",
 		children: [
 			x("span", {
 				role: "status",
-				children: z("match.position", {
+				children: L("match.position", {
 					index: t + 1,
 					count: e
 				})
 			}),
-			x(M, {
+			x(A, {
 				bare: !0,
 				small: !0,
 				class: "previous",
 				icon: c,
-				iconLabel: z("match.previous"),
+				iconLabel: L("match.previous"),
 				disabled: e < 2,
 				onClick: () => n(-1)
 			}),
-			x(M, {
+			x(A, {
 				bare: !0,
 				small: !0,
 				icon: c,
-				iconLabel: z("match.next"),
+				iconLabel: L("match.next"),
 				disabled: e < 2,
 				onClick: () => n(1)
 			})
@@ -1276,8 +1275,8 @@ function al({ steps: { count: e, index: t, move: n } }) {
 	});
 }
 // src/history/sheet/sum.ts
-var ol = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function sl(e) {
+var cl = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function ll(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -1297,14 +1296,14 @@ function sl(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = ol(n, r || o)), r && (t.talked = ol(r, o)), t;
+	return n && (t.waited = cl(n, r || o)), r && (t.talked = cl(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function cl({ session: e }) {
+function ul({ session: e }) {
 	let t = b(null), n = b(null), r = b(0);
-	I(() => {
+	P(() => {
 		let r = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([u("GET /v1/records/{session}", { path: { session: e } }), sn(e)]).then(([e, n]) => {
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([u("GET /v1/records/{session}", { path: { session: e } }), ln(e)]).then(([e, n]) => {
 			r && (t.value = {
 				head: e,
 				model: n,
@@ -1320,75 +1319,75 @@ function cl({ session: e }) {
 	let i = () => r.value += 1, { value: a } = t;
 	return x("section", {
 		class: "sheet",
-		"aria-label": z("sheet.title"),
-		children: a ? x(ll, {
+		"aria-label": L("sheet.title"),
+		children: a ? x(dl, {
 			read: a,
 			onAgain: i
 		}, a.at) : x("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && x(M, {
+				e && x(A, {
 					bare: !0,
 					class: "back",
-					onClick: () => F({ session: "" }),
-					children: z("sheet.back")
+					onClick: () => N({ session: "" }),
+					children: L("sheet.back")
 				}),
-				x("p", { children: z(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && x(M, {
+				x("p", { children: L(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && x(A, {
 					onClick: i,
-					children: z("sheet.again")
+					children: L("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ll({ read: { head: e, model: t, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: c, state: l } = e, u = sl(t.events.value), f = ro(e, u.nick) || z("finds.customer"), m = il(t, O.value.q ?? ""), h = s ? g(s) : d(c);
+function dl({ read: { head: e, model: t, at: r }, onAgain: i }) {
+	let { session: a, started: o, queue: s, service: c, state: l } = e, u = ll(t.events.value), f = ao(e, u.nick) || L("finds.customer"), m = ol(t, D.value.q ?? ""), h = s ? g(s) : d(c);
 	return x(n, { children: [
 		x("header", { children: [
-			x(M, {
+			x(A, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: z("sheet.back"),
-				onClick: () => F({ session: "" }),
-				children: x(ce, { class: "back-arrow" })
+				iconLabel: L("sheet.back"),
+				onClick: () => N({ session: "" }),
+				children: x(le, { class: "back-arrow" })
 			}),
 			x("h2", {
 				class: "cut",
 				dir: "auto",
 				children: f
 			}),
-			x(dn, { channel: e.channel }),
+			x(tr, { channel: e.channel }),
 			x("span", {
 				class: "soft cut grow",
 				children: [
 					h,
-					N(o),
-					D(o)
+					j(o),
+					E(o)
 				].join(", ")
 			}),
-			ir(t.events.value) && x("span", {
+			sr(t.events.value) && x("span", {
 				class: "chip sample",
-				children: z("sample")
+				children: L("sample")
 			}),
-			j() && S.value && x(nl, {
+			k() && S.value && x(il, {
 				head: e,
 				name: f
 			}),
-			x(T, {
-				label: z("save.title"),
+			x(w, {
+				label: L("save.title"),
 				icon: p,
 				worded: !0,
-				children: ["json", "xml"].map((e) => x(M, {
+				children: ["json", "xml"].map((e) => x(A, {
 					bare: !0,
-					onClick: () => void ns(a, e).catch(i),
-					children: z("save.one", { kind: e.toUpperCase() })
+					onClick: () => void is(a, e).catch(i),
+					children: L("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		x(ul, {
+		x(eu, {
 			head: e,
 			all: u
 		}),
@@ -1396,77 +1395,81 @@ function ll({ read: { head: e, model: t, at: r }, onAgain: i }) {
 			class: "notice",
 			children: [x("span", {
 				class: "grow",
-				children: z("sheet.open", { time: oe(r) })
-			}), x(M, {
+				children: L("sheet.open", { time: se(r) })
+			}), x(A, {
 				small: !0,
 				onClick: i,
-				children: z("sheet.reread")
+				children: L("sheet.reread")
 			})]
 		}),
-		x(al, { steps: m }),
-		x(un, {
+		x(sl, { steps: m }),
+		x(er, {
 			model: t,
 			pinned: m.rows
 		})
 	] });
 }
-function ul({ head: e, all: t }) {
-	let n = (e) => e.map((e) => y(o(e))).join(", "), r = t.coaches.length ? z("sum.coached", {
+function eu({ head: e, all: t }) {
+	let n = (e) => e.map((e) => y(o(e))).join(", "), r = t.coaches.length ? L("sum.coached", {
 		agents: n(t.agents),
 		coaches: n(t.coaches)
 	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
-		["sum.waited", t.waited === null ? "" : E(t.waited)],
-		["sum.talked", t.talked === null ? "" : E(t.talked)],
+		["sum.waited", t.waited === null ? "" : T(t.waited)],
+		["sum.talked", t.talked === null ? "" : T(t.talked)],
 		["sum.result", _(e.disposition ?? t.result)],
 		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(L).join(", ")],
+		["sum.tags", (e.tags ?? []).map(F).join(", ")],
 		["sum.person", i.map(([, e]) => y(e)).join(", ")]
 	];
 	return a.every(([, e]) => !e) ? null : x("dl", {
 		class: "figures",
-		children: a.filter(([, e]) => e).map(([e, t]) => x("div", { children: [x("dt", { children: z(e) }), x("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => x("div", { children: [x("dt", { children: L(e) }), x("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function dl({ who: e }) {
-	let t = m(() => new re(e, {
+function tu({ who: e }) {
+	let t = m(() => new ie(e, {
 		store: new ne("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
 		onConnect: () => void h()
-	}), []), n = m(() => new nc(), []);
-	I(() => (t.start(), () => t.stop()), []), a(() => {
-		ni(O.value) || n.search(O.value);
+	}), []), n = m(() => new ac(), []);
+	P(() => (t.start(), () => t.stop()), []), a(() => {
+		G(D.value) || n.search(D.value);
 	});
-	let i = V(O.value) === "items", o = i ? "" : O.value.session ?? "", s = n.results.value.find(({ id: e }) => e === O.value.item), c = s && "found" in s ? s.found : void 0;
-	return x(ae, {
+	let r = z(D.value) === "items", i = r ? "" : D.value.session ?? "", o = n.results.value.find(({ id: e }) => e === D.value.item), s = o && "found" in o ? o.found : void 0;
+	return x(oe, {
 		page: "history",
 		socket: t,
-		status: x("span", { children: z("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(r.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
-			return n === t ? t : `${n} (${t})`;
-		}() }) }),
+		status: x("span", { children: nu() }),
 		children: x("main", {
-			class: `past ${o || c ? "reads" : ""}`,
+			class: `past ${i || s ? "reads" : ""}`,
 			children: [
 				x("h1", {
 					class: "unseen",
-					children: z("title")
+					children: L("title")
 				}),
-				x(as, { finds: n }),
-				i ? x(el, { found: c }) : x(cl, { session: o })
+				x(ss, { finds: n }),
+				r ? x(nl, { found: s }) : x(ul, { session: i })
 			]
 		})
 	});
 }
+function nu() {
+	let e = new Intl.DateTimeFormat(r.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), i = n === t ? t : `${n} (${t})`, a = ur(D.value);
+	return a && a !== n ? L("status.zones", {
+		list: a,
+		zone: i
+	}) : L("status.zone", { zone: i });
+}
 // src/history/main.tsx
-var eu = document.getElementById("page");
-await ct(navigator.languages, nt), eu && te(x(
+var ru = document.getElementById("page");
+await ut(navigator.languages, it), ru && te(x(
 	// src/history/History.tsx
 	function() {
 		let e = l.value;
-		return e ? x(dl, { who: e }, e.agent) : x(tt, {});
+		return e ? x(tu, { who: e }, e.agent) : x(rt, {});
 	},
 	{}
-), eu);
+), ru);

@@ -58,8 +58,6 @@ var ct = {
 	"all.tag": "All tags",
 	"all.missed_deadline": "All deadlines",
 	"name.web": "Web chat",
-	"name.sms": "SMS",
-	"name.whatsapp": "WhatsApp",
 	"name.none": "None",
 	"name.other": "Other",
 	"name.first": "First reply",
@@ -116,6 +114,9 @@ var ct = {
 	"table.satisfaction": "Satisfaction in detail",
 	"table.tags": "Closed conversations",
 	"table.overlap": "A conversation counts in every row that applies, so rows can add up to more than the total.",
+	"table.without.queue": "Conversations without a queue count in the tiles, but not in this table.",
+	"table.without.agent": "Conversations without an agent count in the tiles, but not in this table.",
+	"table.without.tag": "Conversations without a tag count in the tiles, but not in this table.",
 	"table.tagged": "Tagged conversations",
 	"table.noTime": "Agent time belongs to no service, queue or channel. Clear those filters to see it.",
 	download: "Download",
@@ -285,7 +286,7 @@ var er = [
 	unit: (e) => k(e, t.value?.units.find(({ unit: t }) => t === e)?.title),
 	service: u,
 	queue: h,
-	channel: (e) => g(e) ? se(e) : dn(e),
+	channel: (e) => e === "web" && !g(e) ? dn(e) : se(e),
 	agent: i,
 	bot: (e) => k(e, i(e)),
 	tag: st,
@@ -1464,11 +1465,11 @@ function nl({ view: e, layout: t, half: n }) {
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in r.filters);
+	].some((e) => e in r.filters), _ = !e.tab.tilesFromTable && !r.filters[a], v = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), _ && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
 	return S(sr, {
 		title: c,
 		half: n,
-		note: a === "tag" || a === "missed_deadline" ? j("table.overlap") : void 0,
+		note: v.filter(Boolean).join(" "),
 		controls: o.length > 1 && S(tc, {
 			label: j("by"),
 			value: Y([a, ...o], O.value.by),

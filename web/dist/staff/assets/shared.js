@@ -32,33 +32,33 @@ function S(e) {
 function C(e, t) {
 	this.props = e, this.context = t, this.__g = 0;
 }
-function ee(e, t) {
+function w(e, t) {
 	if (t != null) {
 		for (var n; t < e.__k.length; t++) if ((n = e.__k[t]) && n.__e) return n.__e;
 		if (typeof e.type != "function" || e.props.__P) return null;
 	}
-	return e.__ && ee(e.__, e.__i + 1);
+	return e.__ && w(e.__, e.__i + 1);
 }
-function w(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(T);
+function T(t) {
+	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(E);
 }
-function T() {
+function E() {
 	try {
-		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), oe(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, O(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), ae(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || w(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, k(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
-		(a = r.length) && (i || queueMicrotask)(T);
+		(a = r.length) && (i || queueMicrotask)(E);
 	}
 }
-function te(e, t, n, r, i, a, o, s, c, l, u) {
+function ee(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, f, h, _, v, y, b, x = r.__k || m;
-	for (g(t) || (t = [t]), c = ne(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = oe(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && k(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
+	for (g(t) || (t = [t]), c = te(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = ae(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && A(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = D(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
 	return n.__e = v, c;
 }
-function ne(e, t, n, r, i) {
+function te(e, t, n, r, i) {
 	var a, o, s, c, l, u, d, p, m, h = n.length, _ = h, v = 0, y = 0, b = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = b[a] = x(null, o) : g(o) ? o = b[a] = x(S, { children: o }) : o.constructor === f && o.__b ? o = b[a] = x(o.type, o.props, o.key, o.ref, o.__v) : b[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = re(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > h ? v-- : i < h && v++), typeof o.type != "function" && (o.__u |= 4))) : b[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = b[a] = x(null, o) : g(o) ? o = b[a] = x(S, { children: o }) : o.constructor === f && o.__b ? o = b[a] = x(o.type, o.props, o.key, o.ref, o.__v) : b[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = ne(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > h ? v-- : i < h && v++), typeof o.type != "function" && (o.__u |= 4))) : b[a] = null;
 	if (y) {
 		for (u = [], d = [], a = 0; a < i; a++) if ((o = b[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,21 +66,21 @@ function ne(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) d[a] && (d[a] == v ? v-- : b[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
+	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = w(s)), le(s, s));
 	return r;
 }
-function E(e, t, n, r) {
+function D(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = D(o, t, n, !1));
 		return t;
 	}
-	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
+	for (t && !t.parentNode && (t = w(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function re(e, t, n, r) {
+function ne(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function re(e, t, n, r) {
 	}
 	return -1;
 }
-function ie(e, t, n) {
+function re(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function ae(e, t, n, r, i) {
+function ie(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ie(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || ie(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = D(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = O(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function ae(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function D(t) {
+function O(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function D(t) {
 		}
 	};
 }
-function oe(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, g, _, b, x, w, T, ne, E, re, ie, ae, D, oe, O, k, A = n.type;
+function ae(t, n, r, i, a, o, s, c, l, u) {
+	var d, p, h, g, _, b, x, T, E, te, D, ne, re, ie, O, ae, k, A, j = n.type;
 	if (n.constructor !== f) return null;
-	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = se(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
-	e: if (typeof A == "function") {
+	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = oe(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
+	e: if (typeof j == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (d = A.prototype) && d.render, ne = (d = A.contextType) && i[d.__c], E = d ? ne ? ne.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new C(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, A.getDerivedStateFromProps(w, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== _ && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
-					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
+			if (T = n.props, E = (d = j.prototype) && d.render, te = (d = j.contextType) && i[d.__c], D = d ? te ? te.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (E ? n.__c = g = new j(T, D) : (n.__c = g = new C(T, D), g.constructor = j, g.render = ue), te && te.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), E && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, j.getDerivedStateFromProps(T, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
+				if (T !== _ && E && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(T, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(T, g.__s, D)) {
+					n.__v != r.__v && (g.props = T, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
-					}), m.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
+					}), m.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = w(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
+				g.componentWillUpdate && g.componentWillUpdate(T, g.__s, D), E && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(_, b, x);
 				});
-			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
+			} else E && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), E && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = D, g.props = T, g.__P = t, g.__g &= -5, ne = e.__r, re = E ? 1 : 25;
 			do
-				g.__g &= -9, re && re(n), d = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --ie);
-			T && (m.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = v({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (x = g.getSnapshotBeforeUpdate(_, b)), ae = d && d.type === S && d.key == null ? d.props.children : d, w.__P && (d = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && ue(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = d), n.__u &= -161, p && p.some(y), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, ne && ne(n), d = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --re);
+			E && (m.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = v({}, i, g.getChildContext())), E && r.__c && g.getSnapshotBeforeUpdate && (x = g.getSnapshotBeforeUpdate(_, b)), ie = d && d.type === S && d.key == null ? d.props.children : d, T.__P && (d = c, a = (t = T.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && le(e, e);
+			}), r.__k = null), c = r.__k && w(r, 0)), c = ee(t, ie, n, r, i, a, o, s, c, l, u), T.__P && (n.__e = null, c = d), n.__u &= -161, p && p.some(y), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
-						for (; O < o.length; O++) if (k = o[O]) {
-							if (o[O] = null, D) {
-								if (k == oe) break;
+						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
+						for (; k < o.length; k++) if (A = o[k]) {
+							if (o[k] = null, O) {
+								if (A == ae) break;
 							} else {
-								if (k.nodeType != 8) break;
-								k.data.startsWith("$s") && (oe = se(D = k));
+								if (A.nodeType != 8) break;
+								A.data.startsWith("$s") && (ae = oe(O = A));
 							}
 						}
 					}
-					if (!D) {
+					if (!O) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						D = c;
+						O = c;
 					}
-					(d = se(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = d) : n.__e = c, c &&= c.nextSibling;
+					(d = oe(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = d) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(y);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || ce(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
+			}), t && t.then || se(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
 	return (d = e.diffed) && d(n), c;
 }
-function se(e, t) {
+function oe(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function se(e, t) {
 		t && t.push(e);
 	}
 }
-function ce(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(ce));
+function se(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
 }
-function O(t, n, r) {
-	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
+function k(t, n, r) {
+	for (var i = 0; i < r.length;) A(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,36 +198,36 @@ function O(t, n, r) {
 		}
 	});
 }
-function le(t, n, r, i, a, o, s, c, l, u) {
-	var d, f, m, g, v, b, x, S, C = r.props || p, w = n.props, T = n.type;
-	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
-		for (d = 0; d < o.length; d++) if ((v = o[d]) && (T ? v.localName == T : v.nodeType == 3)) {
+function ce(t, n, r, i, a, o, s, c, l, u) {
+	var d, f, m, g, v, b, x, S, C = r.props || p, T = n.props, E = n.type;
+	if (E == "svg" ? a = "http://www.w3.org/2000/svg" : E == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
+		for (d = 0; d < o.length; d++) if ((v = o[d]) && (E ? v.localName == E : v.nodeType == 3)) {
 			t = v, o[d] = null;
 			break;
 		}
 	}
 	if (!t) {
-		if (S = u.ownerDocument || document, !T) return S.createTextNode(w);
-		t = S.createElementNS(a, T, w.is ? w : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
+		if (S = u.ownerDocument || document, !E) return S.createTextNode(T);
+		t = S.createElementNS(a, E, T.is ? T : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
 	}
-	if (T) {
-		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && _.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(v = t.attributes[d]).name] = v.value;
-		for (d in C) v = C[d], d == "dangerouslySetInnerHTML" ? m = v : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ae(t, d, null, v, a);
-		for (d in w) v = w[d], d == "children" ? g = v : d == "dangerouslySetInnerHTML" ? f = v : d == "value" ? b = v : d == "checked" ? x = v : c && typeof v != "function" || C[d] === v || ae(t, d, v, C[d], a);
-		f ? (c || m && (f.__html == m.__html || f.__html == t.innerHTML) || (t.innerHTML = f.__html), n.__k = []) : (m && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && h.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, g, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(y)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ae(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ae(t, d, x, C[d], a));
-	} else C === w || c && t.data == w || (t.data = w);
+	if (E) {
+		if (u = E == "template" && t.content || t, o = E == "textarea" && T.defaultValue != null ? null : o && _.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(v = t.attributes[d]).name] = v.value;
+		for (d in C) v = C[d], d == "dangerouslySetInnerHTML" ? m = v : d == "children" || d in T || d == "value" && "defaultValue" in T || d == "checked" && "defaultChecked" in T || ie(t, d, null, v, a);
+		for (d in T) v = T[d], d == "children" ? g = v : d == "dangerouslySetInnerHTML" ? f = v : d == "value" ? b = v : d == "checked" ? x = v : c && typeof v != "function" || C[d] === v || ie(t, d, v, C[d], a);
+		f ? (c || m && (f.__html == m.__html || f.__html == t.innerHTML) || (t.innerHTML = f.__html), n.__k = []) : (m && (t.textContent = ""), (E == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && h.test(E)) && (a = "http://www.w3.org/1999/xhtml"), ee(u, g, n, r, i, a, o, s, o ? o[0] : r.__k && w(r, 0), c, l), o && o.some(y)), c && E != "textarea" || (d = "value", E == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (E != "progress" || b) || ie(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, C[d], a));
+	} else C === T || c && t.data == T || (t.data = T);
 	return t;
 }
-function k(t, n, r, i) {
+function A(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function ue(t, n, r) {
+function le(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || A(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,24 +235,24 @@ function ue(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = se(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function de(e, t, n) {
+function ue(e, t, n) {
 	return this.constructor(e, n);
 }
-function A(t, n) {
+function j(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], oe(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), O(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], ae(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), k(a, n.__k, o), n.__k.props.children = null;
 }
-function fe(e) {
+function de(e) {
 	function t(e) {
 		var n, r;
 		return this.getChildContext || (n = new Set(), (r = {})[t.__c] = this, this.getChildContext = function() {
 			return r;
 		}, this.shouldComponentUpdate = function(e) {
 			this.props.value != e.value && n.forEach(function(e) {
-				e.__g |= 4, w(e);
+				e.__g |= 4, T(e);
 			});
 		}, this.sub = function(e) {
 			n.add(e);
@@ -280,14 +280,14 @@ e = { __e: function(e, t, n, r) {
 	return e != null && e.constructor === f;
 }, C.prototype.setState = function(e, t) {
 	var n = this.__s;
-	n && n != this.state || (n = this.__s = v({}, this.state)), typeof e == "function" && (e = e(v({}, n), this.props)), e && (v(n, e), this.__v && (t && this.__k.push(t), w(this)));
+	n && n != this.state || (n = this.__s = v({}, this.state)), typeof e == "function" && (e = e(v({}, n), this.props)), e && (v(n, e), this.__v && (t && this.__k.push(t), T(this)));
 }, C.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), w(this));
+	this.__v && (this.__g |= 4, e && this.__h.push(e), T(this));
 }, C.prototype.render = S, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {}, d = 0;
 // src/i18n/customer/en.ts
-var pe = {
+var fe = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -384,30 +384,30 @@ var pe = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, me, j, he, ge = Object.is, _e = 0, et = [], tt = [], M = e, nt = M.__r, rt = M.diffed, it = M.__c, at = M.unmount;
-function ot(e) {
-	var t = me++;
-	M.__h && M.__h(j, t, _e || e), _e = 0;
-	var n = j.__H || (j.__H = {
+}, pe, M, me, he = Object.is, ge = 0, _e = [], et = [], N = e, tt = N.__r, nt = N.diffed, rt = N.__c, it = N.unmount;
+function at(e) {
+	var t = pe++;
+	N.__h && N.__h(M, t, ge || e), ge = 0;
+	var n = M.__H || (M.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function st(e) {
-	return _e = 1, ct(sn, e);
+function ot(e) {
+	return ge = 1, st(on, e);
 }
-function ct(e, t, n) {
-	var r, i = ot(2);
-	return i.t = e, i.__c || (i.__ = [n ? n(t) : sn(void 0, t), function(e) {
+function st(e, t, n) {
+	var r, i = at(2);
+	return i.t = e, i.__c || (i.__ = [n ? n(t) : on(void 0, t), function(e) {
 		var t = (i.__N || i.__)[0], n = i.t(t, e);
-		ge(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
-	}], i.__c = j, j.__f || (j.__f = !0, j.shouldComponentUpdate = (r = j.shouldComponentUpdate, function(e, t, n) {
+		he(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
+	}], i.__c = M, M.__f || (M.__f = !0, M.shouldComponentUpdate = (r = M.shouldComponentUpdate, function(e, t, n) {
 		var i = this.__H;
 		if (!i) return !0;
 		var a = !1, o = this.props != e;
 		if (i.__.some(function(e) {
-			e.__N && (a = !0, ge(e.__[0], e.__N[0]) || (o = !0));
+			e.__N && (a = !0, he(e.__[0], e.__N[0]) || (o = !0));
 		}), r) {
 			var s = r.call(this, e, t, n);
 			return a ? s || o : s;
@@ -415,90 +415,90 @@ function ct(e, t, n) {
 		return !a || o;
 	}))), i.__;
 }
+function ct(e, t) {
+	var n = at(3);
+	!N.__s && an(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, M.__H.__h.push(n));
+}
 function lt(e, t) {
-	var n = ot(3);
-	!M.__s && on(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+	var n = at(4);
+	!N.__s && an(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, M.__h.push(n));
 }
-function ut(e, t) {
-	var n = ot(4);
-	!M.__s && on(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
-}
-function dt(e) {
-	return _e = 5, ft(function() {
+function ut(e) {
+	return ge = 5, dt(function() {
 		return { current: e };
 	}, []);
 }
-function ft(e, t) {
-	var n = ot(7);
-	return on(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function dt(e, t) {
+	var n = at(7);
+	return an(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function pt(e, t) {
-	return _e = 8, ft(function() {
+function ft(e, t) {
+	return ge = 8, dt(function() {
 		return e;
 	}, t);
 }
-function mt(e) {
-	var t = j.context[e.__c], n = ot(9);
-	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(j)), t.props.value) : e.__;
+function pt(e) {
+	var t = M.context[e.__c], n = at(9);
+	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(M)), t.props.value) : e.__;
 }
-function ht() {
-	for (var e = ot(11), t = j.__v; !e.__;) {
+function mt() {
+	for (var e = at(11), t = M.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function gt(e) {
+function ht(e) {
 	for (var t, n = [], r = function() {
 		try {
-			rn(t);
+			nn(t);
 		} catch (r) {
-			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? N.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = tt.shift();) r();
-	tt = n;
+	}; t = et.shift();) r();
+	et = n;
 }
-function _t() {
+function gt() {
 	var e;
 	do
-		for (gt(1); e = et.shift();) {
+		for (ht(1); e = _e.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(rn), t.__h.some(an), t.__h = [];
+				t.__h.some(nn), t.__h.some(rn), t.__h = [];
 			} catch (n) {
-				t.__h = [], M.__e(n, e.__v);
+				t.__h = [], N.__e(n, e.__v);
 			}
 		}
-	while (tt.length);
+	while (et.length);
 }
-M.__k = gt, M.__r = function(e) {
-	nt && nt(e);
+N.__k = ht, N.__r = function(e) {
+	tt && tt(e);
 	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(rn), n.__h.some(an)), n.__h = [], n.__.some(function(e) {
+	n && (M == t ? t.__h = [] : (n.__h.some(nn), n.__h.some(rn)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), j = t, me = 0;
-}, M.diffed = function(e) {
-	rt && rt(e);
+	})), M = t, pe = 0;
+}, N.diffed = function(e) {
+	nt && nt(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && nn(et.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && tn(_e.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), j = null;
-}, M.__c = function(e, t) {
+	})), M = null;
+}, N.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(rn), e.__h = e.__h.filter(function(e) {
-				return !e.__ || an(e);
+			e.__h.some(nn), e.__h = e.__h.filter(function(e) {
+				return !e.__ || rn(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), it && it(e, t);
-}, M.unmount = function(e) {
-	at && at(e);
+	}), rt && rt(e, t);
+}, N.unmount = function(e) {
+	it && it(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -507,55 +507,55 @@ M.__k = gt, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, nn(tt.push(r));
-			} else rn(r);
+				r.__P = n, tn(et.push(r));
+			} else nn(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && M.__e(t, r.__v));
+	}), r.__H = void 0, t && N.__e(t, r.__v));
 };
-var en = typeof requestAnimationFrame == "function";
-function tn(e) {
+var _t = typeof requestAnimationFrame == "function";
+function en(e) {
 	var t = function() {
-		clearTimeout(n), en && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = en && requestAnimationFrame(t);
+		clearTimeout(n), _t && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = _t && requestAnimationFrame(t);
+}
+function tn(e) {
+	e != 1 && me == N.requestAnimationFrame || ((me = N.requestAnimationFrame) || en)(gt);
 }
 function nn(e) {
-	e != 1 && he == M.requestAnimationFrame || ((he = M.requestAnimationFrame) || tn)(_t);
-}
-function rn(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function an(e) {
+function rn(e) {
 	e.__c = e.__();
 }
-function on(e, t) {
+function an(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !ge(t, e[n]);
+		return !he(t, e[n]);
 	});
 }
-function sn(e, t) {
+function on(e, t) {
 	return typeof t == "function" ? t(e) : t;
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var cn = Symbol.for("preact-signals");
-function ln() {
-	if (P > 1) P--;
+var sn = Symbol.for("preact-signals");
+function cn() {
+	if (F > 1) F--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = _n;
-			for (_n = void 0; e !== void 0;) {
+			var e = gn;
+			for (gn = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); pn !== void 0;) {
-			var n = pn;
-			for (pn = void 0, mn++; n !== void 0;) {
+		})(); fn !== void 0;) {
+			var n = fn;
+			for (fn = void 0, pn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && nr(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && tr(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -563,118 +563,118 @@ function ln() {
 				n = r;
 			}
 		}
-		if (mn = 0, P--, t) throw e;
+		if (pn = 0, F--, t) throw e;
 	}
 }
-function un(e) {
-	if (P > 0) return e();
-	gn = ++hn, P++;
+function ln(e) {
+	if (F > 0) return e();
+	hn = ++mn, F++;
 	try {
 		return e();
 	} finally {
-		ln();
+		cn();
 	}
 }
-var dn, N = void 0;
-function fn(e) {
-	var t = N, n = dn;
-	dn = N = void 0;
+var un, P = void 0;
+function dn(e) {
+	var t = P, n = un;
+	un = P = void 0;
 	try {
 		return e();
 	} finally {
-		N = t, dn = n;
+		P = t, un = n;
 	}
 }
-var pn = void 0, P = 0, mn = 0, hn = 0, gn = 0, _n = void 0, er = 0;
-function tr(e) {
-	if (N !== void 0) {
+var fn = void 0, F = 0, pn = 0, mn = 0, hn = 0, gn = void 0, _n = 0;
+function er(e) {
+	if (P !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== N) return t = {
+		if (t === void 0 || t.t !== P) return t = {
 			i: 0,
 			S: e,
-			p: N.s,
+			p: P.s,
 			n: void 0,
-			t: N,
+			t: P,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, N.s !== void 0 && (N.s.n = t), N.s = t, e.n = t, 32 & N.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = N.s, t.n = void 0, N.s.n = t, N.s = t), t;
+		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
 	}
 }
-function F(e, t) {
+function I(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-F.prototype.brand = cn, F.prototype.h = function() {
+I.prototype.brand = sn, I.prototype.h = function() {
 	return !0;
-}, F.prototype.S = function(e) {
+}, I.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? fn(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? dn(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, F.prototype.U = function(e) {
+}, I.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && fn(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && dn(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, F.prototype.subscribe = function(e) {
+}, I.prototype.subscribe = function(e) {
 	var t = this;
-	return dr(function() {
+	return ur(function() {
 		var n = t.value;
-		fn(function() {
+		dn(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, F.prototype.valueOf = function() {
+}, I.prototype.valueOf = function() {
 	return this.value;
-}, F.prototype.toString = function() {
+}, I.prototype.toString = function() {
 	return this.value + "";
-}, F.prototype.toJSON = function() {
+}, I.prototype.toJSON = function() {
 	return this.value;
-}, F.prototype.peek = function() {
+}, I.prototype.peek = function() {
 	var e = this;
-	return fn(function() {
+	return dn(function() {
 		return e.value;
 	});
-}, Object.defineProperty(F.prototype, "value", {
+}, Object.defineProperty(I.prototype, "value", {
 	get: function() {
-		var e = tr(this);
+		var e = er(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (mn > 100) throw Error("Cycle detected");
+			if (pn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				P !== 0 && mn === 0 && e.l !== gn && (e.l = gn, _n = {
+				F !== 0 && pn === 0 && e.l !== hn && (e.l = hn, gn = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: _n
+					o: gn
 				});
 			}
-			this.v = e, this.i++, er++, P++;
+			this.v = e, this.i++, _n++, F++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				ln();
+				cn();
 			}
 		}
 	}
 });
-function I(e, t) {
-	return new F(e, t);
+function L(e, t) {
+	return new I(e, t);
 }
-function nr(e) {
+function tr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function rr(e) {
+function nr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -683,86 +683,86 @@ function rr(e) {
 		}
 	}
 }
-function ir(e) {
+function rr(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function ar(e, t) {
-	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = er - 1, this.f = 4;
+function ir(e, t) {
+	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = _n - 1, this.f = 4;
 }
-ar.prototype = new F(), ar.prototype.h = function() {
+ir.prototype = new I(), ir.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === er)) return !0;
-	if (this.g = er, this.f |= 1, this.i > 0 && !nr(this)) return this.f &= -2, !0;
-	var e = N;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === _n)) return !0;
+	if (this.g = _n, this.f |= 1, this.i > 0 && !tr(this)) return this.f &= -2, !0;
+	var e = P;
 	try {
-		rr(this), N = this;
+		nr(this), P = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return N = e, ir(this), this.f &= -2, !0;
-}, ar.prototype.S = function(e) {
+	return P = e, rr(this), this.f &= -2, !0;
+}, ir.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	F.prototype.S.call(this, e);
-}, ar.prototype.U = function(e) {
-	if (this.t !== void 0 && (F.prototype.U.call(this, e), this.t === void 0)) {
+	I.prototype.S.call(this, e);
+}, ir.prototype.U = function(e) {
+	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, ar.prototype.N = function() {
+}, ir.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(ar.prototype, "value", { get: function() {
+}, Object.defineProperty(ir.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = tr(this);
+	var e = er(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function or(e, t) {
-	return new ar(e, t);
+function ar(e, t) {
+	return new ir(e, t);
 }
-function sr(e) {
+function or(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		P++;
-		var n = N;
-		N = void 0;
+		F++;
+		var n = P;
+		P = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, cr(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, sr(e), t;
 		} finally {
-			N = n, ln();
+			P = n, cn();
 		}
 	}
 }
-function cr(e) {
+function sr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, sr(e);
+	e.s = void 0, or(e);
 }
-function lr(e) {
-	if (N !== this) throw Error("Out-of-order effect");
-	ir(this), N = e, this.f &= -2;
+function cr(e) {
+	if (P !== this) throw Error("Out-of-order effect");
+	rr(this), P = e, this.f &= -2;
 	try {
-		8 & this.f && cr(this);
+		8 & this.f && sr(this);
 	} finally {
-		ln();
+		cn();
 	}
 }
-function ur(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, dn && dn.push(this);
+function lr(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, un && un.push(this);
 }
-ur.prototype.c = function() {
+lr.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -771,20 +771,20 @@ ur.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, ur.prototype.S = function() {
+}, lr.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, sr(this), rr(this), P++;
-	var e = N;
-	return N = this, lr.bind(this, e);
-}, ur.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = pn, pn = this);
-}, ur.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || cr(this);
-}, ur.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, or(this), nr(this), F++;
+	var e = P;
+	return P = this, cr.bind(this, e);
+}, lr.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = fn, fn = this);
+}, lr.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || sr(this);
+}, lr.prototype.dispose = function() {
 	this.d();
 };
-function dr(e, t) {
-	var n = new ur(e, t);
+function ur(e, t) {
+	var n = new lr(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -794,35 +794,35 @@ function dr(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var fr, pr, mr, hr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, gr = [], _r = [];
-dr(function() {
-	fr = this.N;
+var dr, fr, pr, mr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, hr = [], gr = [];
+ur(function() {
+	dr = this.N;
 })();
-function ei(t, n) {
+function _r(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ti(e) {
-	if (mr) {
-		var t = mr;
-		mr = void 0, t();
+function ei(e) {
+	if (pr) {
+		var t = pr;
+		pr = void 0, t();
 	}
-	mr = e && e.S();
+	pr = e && e.S();
 }
-function ni(e) {
-	var t = this, r = e.data, i = L(r);
+function ti(e) {
+	var t = this, r = e.data, i = R(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = ft(function() {
+	var a = dt(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = or(function() {
+		var a = ar(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = or(function() {
+		}), o = ar(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = dr(function() {
-			if (this.N = li, o.value) {
+		}), s = ur(function() {
+			if (this.N = ci, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -833,14 +833,14 @@ function ni(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ni.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
+ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	constructor: {
 		configurable: !0,
 		value: b(S, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ni
+		value: ti
 	},
 	props: {
 		configurable: !0,
@@ -855,35 +855,35 @@ ni.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), ei("__b", function(e, t) {
-	if (ti(), pr = void 0, typeof t.type == "string") {
+}), _r("__b", function(e, t) {
+	if (ei(), fr = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof F && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), ei("__r", function(e, t) {
+}), _r("__r", function(e, t) {
 	if (e(t), t.type !== S) {
-		ti();
+		ei();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return dr(function() {
+			return ur(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				hr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				mr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), pr = r, ti(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), fr = r, ei(n);
 	}
-}), ei("__e", function(e, t, n, r) {
-	ti(), pr = void 0, e(t, n, r);
-}), ei("diffed", function(e, t) {
-	ti(), pr = void 0;
+}), _r("__e", function(e, t, n, r) {
+	ei(), fr = void 0, e(t, n, r);
+}), _r("diffed", function(e, t) {
+	ei(), fr = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -893,25 +893,25 @@ ni.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ri(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ni(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ri(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = I(n);
+function ni(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: dr(function() {
-			this.N = li;
+		d: ur(function() {
+			this.N = ci;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-ei("unmount", function(e, t) {
+_r("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -941,9 +941,9 @@ ei("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), ei("__k", function(e) {
-	return fn(e);
-}), ei("__h", function(e, t, n, r) {
+}), _r("__k", function(e) {
+	return dn(e);
+}), _r("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), C.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -957,59 +957,59 @@ ei("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function L(e, t) {
-	return ft(function() {
-		return I(e, t);
+function R(e, t) {
+	return dt(function() {
+		return L(e, t);
 	}, []);
 }
-var ii = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var ri = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, ai = function(e) {
+}, ii = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function oi() {
-	un(function() {
-		for (var e; e = gr.shift();) fr.call(e);
+function ai() {
+	ln(function() {
+		for (var e; e = hr.shift();) dr.call(e);
 	});
+}
+function oi() {
+	hr.push(this) === 1 && (e.requestAnimationFrame || ri)(ai);
 }
 function si() {
-	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(oi);
-}
-function ci() {
-	un(function() {
-		for (var e; e = _r.shift();) fr.call(e);
+	ln(function() {
+		for (var e; e = gr.shift();) dr.call(e);
 	});
 }
-function li() {
-	_r.push(this) === 1 && (e.requestAnimationFrame || ai)(ci);
+function ci() {
+	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(si);
 }
-function ui(e, t) {
-	var n = dt(e);
+function li(e, t) {
+	var n = ut(e);
 	n.current = e;
-	var r = pr;
-	lt(function() {
-		return dr(function() {
-			if (this.N = si, !(r && 8 & r.__$f)) return n.current();
+	var r = fr;
+	ct(function() {
+		return ur(function() {
+			if (this.N = oi, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/i18n/translate.ts
-var R = I("en"), di = [
+var z = L("en"), ui = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], fi = [], pi = (e) => `⁨${e}⁩`;
-function mi(e, t = {}) {
-	let n = I({
+], di = [], fi = (e) => `⁨${e}⁩`;
+function pi(e, t = {}) {
+	let n = L({
 		code: "en",
 		texts: e
 	});
-	return fi.push(async (r) => {
+	return di.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1025,37 +1025,37 @@ function mi(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? hi(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? mi(o, i, r) : String(o), r, i);
 	};
 }
-function hi(e, t, { count: n = 0 }) {
+function mi(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function gi(e, t) {
+function hi(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function _i(e, t) {
-	let n = gi(e, t);
+async function gi(e, t) {
+	let n = hi(e, t);
 	try {
-		await Promise.all(fi.map((e) => e(n)));
+		await Promise.all(di.map((e) => e(n)));
 	} catch {
-		await Promise.all(fi.map((e) => e("en")));
+		await Promise.all(di.map((e) => e("en")));
 	}
-	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = di.includes(n) ? "rtl" : "ltr";
+	z.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = z.value, document.documentElement.dir = ui.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var ea = (function() {
+var _i = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ta = function(e, t) {
+})(), ea = function(e, t) {
 	return new URL(e, t).href;
-}, na = {}, ra = {}, ia = function(e) {
+}, ta = {}, na = {}, ra = function(e) {
 	return e.pathname.endsWith(".css");
-}, aa = function(e, t, n) {
+}, ia = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1068,7 +1068,7 @@ var ea = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, z = function(e, t, n) {
+}, B = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1082,9 +1082,9 @@ var ea = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = ta(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ia(i);
-			return aa(na, i.href, () => {
+			t = ea(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ra(i);
+			return ia(ta, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1096,12 +1096,12 @@ var ea = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ra[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? na[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : ea, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ra[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : _i, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete na[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ra[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (na[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1116,37 +1116,37 @@ var ea = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, oa = {
-	ar: () => z(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => z(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => z(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => z(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => z(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => z(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => z(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => z(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => z(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => z(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => z(() => import("./customer-zh.js"), [], import.meta.url)
+}, aa = {
+	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
 };
-[...Object.keys(oa)];
-var sa = mi(pe, oa), ca = [
+[...Object.keys(aa)];
+var oa = pi(fe, aa), sa = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function la(e) {
+function ca(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: ca[t] ?? "byte",
+		unit: sa[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(R.value, i).format(n);
+	return new Intl.NumberFormat(z.value, i).format(n);
 }
 // src/i18n/errors.ts
-var ua = {
+var la = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1171,67 +1171,67 @@ var ua = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, da = ({ code: e, limit: t = 0 }) => sa(e && ua[e] || "refused.other", { size: la(t) }), fa = new Map();
-function pa(e, t) {
-	let n = `${R.value} ${e}`, r = fa.get(n);
+}, ua = ({ code: e, limit: t = 0 }) => oa(e && la[e] || "refused.other", { size: ca(t) }), da = new Map();
+function fa(e, t) {
+	let n = `${z.value} ${e}`, r = da.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(R.value, t);
-	return fa.set(n, i), i;
+	let i = new Intl.DateTimeFormat(z.value, t);
+	return da.set(n, i), i;
 }
-function ma(e) {
+function pa(e) {
 	try {
-		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([z.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var ha = (e) => pa("time", {
+var ma = (e) => fa("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), ga = (e) => pa("clock", {
+}).format(new Date(e)), ha = (e) => fa("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), _a = (e) => pa("full", {
+}).format(new Date(e)), ga = (e) => fa("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function eo(e, t) {
+function _a(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function to(e) {
-	let t = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(e, "day");
-	return t.charAt(0).toLocaleUpperCase(R.value) + t.slice(1);
+function eo(e) {
+	let t = new Intl.RelativeTimeFormat(z.value, { numeric: "auto" }).format(e, "day");
+	return t.charAt(0).toLocaleUpperCase(z.value) + t.slice(1);
 }
-function no(e, t = Date.now()) {
-	let n = eo(e, t);
-	if (n === 0 || n === 1) return to(-n);
+function to(e, t = Date.now()) {
+	let n = _a(e, t);
+	if (n === 0 || n === 1) return eo(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return pa(r ? "day" : "year", r ? i : {
+	return fa(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function ro(e, t = Date.now()) {
+function no(e, t = Date.now()) {
 	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
 		day: "numeric",
 		month: "short"
 	};
-	return pa(n ? "short" : "shortYear", n ? r : {
+	return fa(n ? "short" : "shortYear", n ? r : {
 		...r,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function io(e, t = Date.now()) {
-	let n = eo(t, e);
-	return n === 0 ? ha(e) : Math.abs(n) === 1 ? `${to(n)} ${ha(e)}` : `${n > 0 && n < 7 ? pa("weekday", { weekday: "short" }).format(new Date(e)) : ro(e, t)} ${ha(e)}`;
+function ro(e, t = Date.now()) {
+	let n = _a(t, e);
+	return n === 0 ? ma(e) : Math.abs(n) === 1 ? `${eo(n)} ${ma(e)}` : `${n > 0 && n < 7 ? fa("weekday", { weekday: "short" }).format(new Date(e)) : no(e, t)} ${ma(e)}`;
 }
-function ao(e) {
+function io(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1240,7 +1240,7 @@ function ao(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/i18n/staff/en.ts
-var oo = {
+var ao = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1340,55 +1340,55 @@ var oo = {
 	"refused.retractExpired": "It is too late to retract this message.",
 	"refused.noIdentifier": "This visitor cannot be blocked, because they gave no email address, phone number or customer number.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, so = ["en", "de"], B = mi(oo, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
+}, oo = ["en", "de"], V = pi(ao, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
-function V(e, t = e) {
+function H(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var co = (e) => e.replace(/`([^`]*)`/g, "“$1”"), lo = import.meta.url, H = new URL("..", lo);
-function U() {
+var so = (e) => e.replace(/`([^`]*)`/g, "“$1”"), co = import.meta.url, U = new URL("..", co);
+function W() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var uo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), fo = (e) => new Promise((t) => setTimeout(t, e)), W = {
+var lo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), uo = (e) => new Promise((t) => setTimeout(t, e)), G = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (W.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (G.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + W.skew;
+		return Date.now() + G.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - W.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - G.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function po(e) {
+function fo(e) {
 	"@babel/helpers - typeof";
-	return po = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return fo = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, po(e);
+	}, fo(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function mo(e, t) {
-	if (po(e) != "object" || !e) return e;
+function po(e, t) {
+	if (fo(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (po(r) != "object") return r;
+		if (fo(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function G(e, t, n) {
+function K(e, t, n) {
 	return (t = function(e) {
-		var t = mo(e, "string");
-		return po(t) == "symbol" ? t : t + "";
+		var t = po(e, "string");
+		return fo(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1397,23 +1397,23 @@ function G(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var ho = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
+var mo = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), K(this, "status", void 0), K(this, "code", void 0), K(this, "details", void 0), K(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return ho(this.status);
+		return mo(this.status);
 	}
 };
-function go(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, H);
+function ho(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, U);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function _o(e, t = {}) {
+async function go(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(go(s, t), {
+		c = await fetch(ho(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1424,9 +1424,9 @@ async function _o(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new K(0);
+		throw new q(0);
 	}
-	W.sync(c.headers.get("Date"));
+	G.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1435,35 +1435,35 @@ async function _o(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new K(c.status, u, c.headers.get("Retry-After"));
+	throw new q(c.status, u, c.headers.get("Retry-After"));
 }
-async function es(e, t = () => {}) {
+async function _o(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof K) || !e.retryable) throw e;
-		t(e), await fo(Math.max(e.retryAfterMs, uo(n)));
+		if (!(e instanceof q) || !e.retryable) throw e;
+		t(e), await uo(Math.max(e.retryAfterMs, lo(n)));
 	}
 }
 // src/transport/socket.ts
-var ts = {
+var es = {
 	visible: 1500,
 	hidden: 25e3
-}, ns = {
+}, ts = {
 	first: 2e3,
 	longest: 16e3
-}, rs = {
+}, ns = {
 	after: 15e3,
 	longest: 3e3
-}, is = class {
+}, rs = class {
 	constructor(e) {
-		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", ns.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
+		K(this, "lastReceivedAt", 0), K(this, "options", void 0), K(this, "socket", null), K(this, "opened", !1), K(this, "stopped", !1), K(this, "attempt", 0), K(this, "lastActiveAt", Date.now()), K(this, "pingSentAt", 0), K(this, "pongTimeout", ts.first), K(this, "pingTimer", void 0), K(this, "connectTimer", void 0), K(this, "retryTimer", null), K(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ts[document.visibilityState] && this.probe();
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > es[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1480,7 +1480,7 @@ var ts = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(ns.longest, this.pongTimeout * 2), this.drop());
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(ts.longest, this.pongTimeout * 2), this.drop());
 		}, this.pongTimeout);
 	}
 	reconnect() {
@@ -1488,7 +1488,7 @@ var ts = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), H);
+		let e = new URL(this.options.path(), U);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1496,7 +1496,7 @@ var ts = {
 		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < ns.first && (this.pongTimeout = ns.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < ts.first && (this.pongTimeout = ts.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
@@ -1513,20 +1513,20 @@ var ts = {
 		return this.options.busy?.() ?? !1;
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > rs.after ? Math.random() * rs.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > ns.after ? Math.random() * ns.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), uo(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), lo(this.attempt) + this.idleDelay()));
 	}
-}, as = 3e3, os = (e) => `${e.seq} ${e.at} ${e.type}`, ss = 0;
-function cs() {
-	return ss = Math.max(ss + 1, Date.now() * 1e3);
+}, is = 3e3, as = (e) => `${e.seq} ${e.at} ${e.type}`, os = 0;
+function ss() {
+	return os = Math.max(os + 1, Date.now() * 1e3);
 }
-var ls = class {
+var cs = class {
 	constructor(e) {
-		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
+		K(this, "seq", 0), K(this, "outbox", void 0), K(this, "live", !1), K(this, "options", void 0), K(this, "knownSeq", void 0), K(this, "inFlight", null), K(this, "fingerprints", new Map()), K(this, "unverified", !1), K(this, "verifyFailed", !1), K(this, "verifyTimer", void 0), K(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1537,22 +1537,22 @@ var ls = class {
 		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === os(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === as(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, os(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, as(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? U()
+			id: e.id ?? W()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: cs(),
+			n: ss(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1562,7 +1562,7 @@ var ls = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, as), this.sendNext();
+		}, is), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1581,7 +1581,7 @@ var ls = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		ho(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		mo(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1621,7 +1621,7 @@ var ls = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function us(e, t) {
+function ls(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1630,7 +1630,7 @@ function us(e, t) {
 	return !0;
 }
 // src/transport/store.ts
-function ds() {
+function us() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1642,14 +1642,14 @@ function ds() {
 		}
 	};
 }
-var fs = class {
+var ds = class {
 	constructor(e, t) {
-		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
+		K(this, "prefix", void 0), K(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = ds();
+			n = us();
 		}
 		this.area = n;
 	}
@@ -1671,13 +1671,13 @@ var fs = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, q = new fs("sessionStorage", "holdfast.desk."), J = new fs("localStorage", "holdfast."), Y = I(q.get("me")), ps = or(() => Y.value?.roles?.includes("supervisor") ?? Y.value !== null), ms = or(() => Y.value?.roles?.includes("admin") ?? !1), hs = I(), gs = (e, t) => _o(e, {
+}, J = new ds("sessionStorage", "holdfast.desk."), fs = new ds("localStorage", "holdfast."), Y = L(J.get("me")), ps = ar(() => Y.value?.roles?.includes("supervisor") ?? Y.value !== null), ms = ar(() => Y.value?.roles?.includes("admin") ?? !1), hs = L(), gs = (e, t) => go(e, {
 	token: Y.peek()?.token,
 	...t
-}), X = gs, _s = ((e, t) => es(() => gs(e, t)));
+}), X = gs, _s = ((e, t) => _o(() => gs(e, t)));
 function ec() {
-	let e = J.get("device") ?? `desk-${U().slice(0, 8)}`;
-	return J.set("device", e), e;
+	let e = fs.get("device") ?? `desk-${W().slice(0, 8)}`;
+	return fs.set("device", e), e;
 }
 async function tc(e, t) {
 	rc(await X("POST /v1/sign-in", { body: {
@@ -1694,19 +1694,19 @@ function nc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 		roles: r,
 		expires_at: i
 	}));
-	return q.set("me", a), a;
+	return J.set("me", a), a;
 }
 function rc(e) {
 	let t = nc(e);
 	hs.value = void 0, Y.value = t;
 }
 function ic(e) {
-	q.remove("me"), hs.value = e, Y.value = null;
+	J.remove("me"), hs.value = e, Y.value = null;
 }
 var ac = "sign_out_unconfirmed", oc = 6;
 async function sc() {
 	let { value: e } = Y;
-	if (ic(), J.set("signedOut", !0), e) {
+	if (ic(), fs.set("signedOut", !0), e) {
 		for (let t = 0; t < oc && !Y.peek(); t += 1) try {
 			await X("POST /v1/sign-out", {
 				token: e.token,
@@ -1714,29 +1714,34 @@ async function sc() {
 			});
 			return;
 		} catch (e) {
-			if (e instanceof K && e.status === 401) return;
-			await fo(uo(t));
+			if (e instanceof q && e.status === 401) return;
+			await uo(lo(t));
 		}
 		Y.peek() || (hs.value = ac);
 	}
 }
 // src/staff/choices.ts
-var Z = I(null);
+var Z = L(null);
 async function cc() {
 	try {
 		Z.value = await X("GET /v1/choices", {});
 	} catch (e) {
-		e instanceof K && e.status === 404 && (Z.value = null);
+		e instanceof q && e.status === 404 && (Z.value = null);
 	}
 	return Z.value !== null;
 }
-var lc = (e) => V(e, Z.value?.queues.find((t) => t.queue === e)?.title), uc = (e) => V(e, Z.value?.services.find((t) => t.service === e)?.title), dc = (e) => Z.value?.agents.find((t) => t.agent === e)?.nick || e, fc = (e) => V(e), pc = (e) => Z.value?.services.find((t) => t.service === e), mc = () => Z.value?.contacts === !0, hc = (e) => Z.value?.channels?.find((t) => t.channel === e), gc = (e) => V(e, hc(e)?.title), _c = (e, t) => V(e, pc(t)?.steps?.find((t) => t.step === e)?.title), el = (e) => V(e, Z.value?.tags?.find((t) => t.tag === e)?.title), tl = (e) => (Z.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), nl = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), rl = I([]);
-function il(e) {
+var lc = (e) => H(e, Z.value?.queues.find((t) => t.queue === e)?.title), uc = (e) => H(e, Z.value?.services.find((t) => t.service === e)?.title), dc = (e) => Z.value?.agents.find((t) => t.agent === e)?.nick || e, fc = (e) => H(e), pc = (e) => Z.value?.services.find((t) => t.service === e), mc = () => Z.value?.contacts === !0, hc = (e) => Z.value?.channels?.find((t) => t.channel === e), gc = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
+function _c(e) {
+	let t = hc(e)?.title;
+	return H(e, t && t !== e ? t : gc.get(e));
+}
+var el = (e, t) => H(e, pc(t)?.steps?.find((t) => t.step === e)?.title), tl = (e) => H(e, Z.value?.tags?.find((t) => t.tag === e)?.title), nl = (e) => (Z.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), rl = (e = {}) => Object.entries(e).map(([e, t]) => `${H(e)} ${t}`).join(", "), il = L([]);
+function al(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? V(e, rl.value.find((t) => t.workbin === e)?.title) : t === Y.value?.agent ? B("workbin.own") : B("workbin.personal", { name: dc(t) });
+	return t === void 0 ? H(e, il.value.find((t) => t.workbin === e)?.title) : t === Y.value?.agent ? V("workbin.own") : V("workbin.personal", { name: dc(t) });
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var al = Symbol.for("pv"), ol = 0;
+var ol = Symbol.for("pv"), sl = 0;
 function Q(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1751,40 +1756,40 @@ function Q(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: al,
-		__v: --ol,
+		constructor: ol,
+		__v: --sl,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var sl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", $ = (e) => ({ size: t, mirror: n, class: r }) => Q("svg", {
+var cl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", $ = (e) => ({ size: t, mirror: n, class: r }) => Q("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), cl = $(() => Q("path", {
-	d: sl,
+}), ll = $(() => Q("path", {
+	d: cl,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), ll = $(() => Q(S, { children: [Q("rect", {
+})), ul = $(() => Q(S, { children: [Q("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Q("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), ul = $(() => Q(S, { children: [Q("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Q("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), dl = $(() => Q(S, { children: [Q("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Q("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), fl = $(() => Q("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), pl = $(() => Q("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ml = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), dl = $(() => Q(S, { children: [Q("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Q("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), fl = $(() => Q(S, { children: [Q("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Q("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), pl = $(() => Q("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ml = $(() => Q("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), hl = $(() => Q(S, { children: [Q("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Q("path", { d: "M10.4 10.4 14 14" })] })), hl = $(() => Q(S, { children: [Q("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Q("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), gl = $(() => Q(S, { children: [Q("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Q("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), _l = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M10.4 10.4 14 14" })] })), gl = $(() => Q(S, { children: [Q("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Q("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), _l = $(() => Q(S, { children: [Q("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Q("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), eu = $(() => Q(S, { children: [Q("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Q("path", { d: "M2 6.3h12" })] })), eu = $(() => Q(S, { children: [Q("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Q("path", { d: "M14 2.5 6.3 9.1" })] })), tu = $(() => Q(S, { children: [
+}), Q("path", { d: "M2 6.3h12" })] })), tu = $(() => Q(S, { children: [Q("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Q("path", { d: "M14 2.5 6.3 9.1" })] })), nu = $(() => Q(S, { children: [
 	Q("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1798,17 +1803,17 @@ var sl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Q("path", { d: "M11.2 4.8h0" })
-] })), nu = $(() => Q(S, { children: [Q("rect", {
+] })), ru = $(() => Q(S, { children: [Q("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Q("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), ru = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), iu = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Q("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), iu = $(() => Q(S, { children: [
+}), Q("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), au = $(() => Q(S, { children: [
 	Q("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Q("rect", {
 		x: "2",
@@ -1824,67 +1829,67 @@ var sl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), au = $(() => Q("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), ou = $(() => Q("path", {
+] })), ou = $(() => Q("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), su = $(() => Q("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), su = $(() => Q(S, { children: [Q("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Q("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), cu = $(() => Q("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), lu = $(() => Q("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), uu = $(() => Q(S, { children: [Q("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Q("circle", {
+})), cu = $(() => Q(S, { children: [Q("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Q("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), lu = $(() => Q("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), uu = $(() => Q("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), du = $(() => Q(S, { children: [Q("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), du = $(() => Q(S, { children: [Q("rect", {
+})] })), fu = $(() => Q(S, { children: [Q("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Q("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), fu = $(() => Q("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), pu = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), pu = $(() => Q("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), mu = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Q("path", { d: "M8 4.8V8l2.2 1.4" })] })), mu = $(() => Q("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), hu = $(() => Q("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), gu = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M8 4.8V8l2.2 1.4" })] })), hu = $(() => Q("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), gu = $(() => Q("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), _u = $(() => Q(S, { children: [Q("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Q("path", { d: "M9.3 5.3l-2.6 5.4" })] })), _u = $(() => Q("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ed = $(() => Q("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), td = $(() => Q("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), nd = $(() => Q("path", {
+}), Q("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ed = $(() => Q("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), td = $(() => Q("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), nd = $(() => Q("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), rd = $(() => Q("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), rd = $(() => Q(S, { children: [Q("circle", {
+})), id = $(() => Q(S, { children: [Q("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Q("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), id = $(() => Q("path", { d: "M8 3v10M3 8h10" })), ad = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), ad = $(() => Q("path", { d: "M8 3v10M3 8h10" })), od = $(() => Q(S, { children: [Q("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Q("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), od = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), sd = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Q("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), sd = $(() => Q("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), cd = $(() => Q("path", { d: "M4 4l8 8M12 4l-8 8" })), ld = $(() => Q("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), ud = $(() => Q("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), dd = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), cd = $(() => Q("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ld = $(() => Q("path", { d: "M4 4l8 8M12 4l-8 8" })), ud = $(() => Q("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), dd = $(() => Q("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), fd = $(() => Q(S, { children: [Q("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Q("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), fd = $(() => Q("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), pd = $(() => Q("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), md = $(() => Q("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), hd = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), pd = $(() => Q("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), md = $(() => Q("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), hd = $(() => Q("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), gd = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Q("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), gd = $(() => Q("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), _d = $(() => Q("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), ef = $(() => Q("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), tf = $(() => Q("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), nf = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), _d = $(() => Q("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), ef = $(() => Q("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), tf = $(() => Q("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), nf = $(() => Q("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), rf = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Q("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), rf = $(() => Q("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), af = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), af = $(() => Q("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), of = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
 }), Q("path", { d: "m4 4 8 8" })] }));
 // src/ui/index.tsx
-function of({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+function sf({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1903,8 +1908,8 @@ function of({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a,
 		children: [r && Q(r, {}), a]
 	});
 }
-function sf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = ht(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function cf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = mt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1953,7 +1958,7 @@ function sf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function cf({ name: e, highlighted: t, icon: n, class: r }) {
+function lf({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Q("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1962,17 +1967,17 @@ function cf({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var lf = 5e3, uf = I(W.now()), df = I(!0), ff = I(W.now());
-function pf(e) {
+var uf = 5e3, df = L(G.now()), ff = L(!0), pf = L(G.now());
+function mf(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		df.value = Date.now() - (n || t) < lf, n && (ff.value = n + W.skew), df.value && (uf.value = W.now());
+		ff.value = Date.now() - (n || t) < uf, n && (pf.value = n + G.skew), ff.value && (df.value = G.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var mf = (e) => Math.max(0, Math.floor((uf.value - Date.parse(e)) / 1e3)), hf = {
+var hf = (e) => Math.max(0, Math.floor((df.value - Date.parse(e)) / 1e3)), gf = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2008,14 +2013,14 @@ var mf = (e) => Math.max(0, Math.floor((uf.value - Date.parse(e)) / 1e3)), hf = 
 	no_identifier: "refused.noIdentifier",
 	level_too_low: "refused.levelTooLow"
 };
-function gf(e) {
-	let t = e.code && hf[e.code];
-	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
+function _f(e) {
+	let t = e.code && gf[e.code];
+	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ua(e);
 }
 // src/staff/requests.ts
-var _f = (e, t = gf) => e instanceof K ? t(e.details) : String(e), ep = class {
+var ep = (e, t = _f) => e instanceof q ? t(e.details) : String(e), tp = class {
 	constructor(e) {
-		G(this, "data", I(null)), G(this, "problem", I(null)), G(this, "read", void 0), G(this, "generation", 0), this.read = e;
+		K(this, "data", L(null)), K(this, "problem", L(null)), K(this, "read", void 0), K(this, "generation", 0), this.read = e;
 	}
 	async load() {
 		this.generation += 1;
@@ -2026,24 +2031,24 @@ var _f = (e, t = gf) => e instanceof K ? t(e.details) : String(e), ep = class {
 			this.data.value = t, this.problem.value = null;
 			return;
 		} catch (n) {
-			if (!(n instanceof K)) throw n;
+			if (!(n instanceof q)) throw n;
 			if (!n.retryable) {
 				e === this.generation && (this.problem.value = n);
 				return;
 			}
-			await fo(Math.max(n.retryAfterMs, uo(t)));
+			await uo(Math.max(n.retryAfterMs, lo(t)));
 		}
 	}
 	cancel() {
 		this.generation += 1;
 	}
 };
-function tp(e, t, n = null) {
-	let r = ft(() => new ep(e), [t]);
-	return lt(() => (r.load(), () => r.cancel()), [r, n]), r;
+function np(e, t, n = null) {
+	let r = dt(() => new tp(e), [t]);
+	return ct(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function np(e = gf) {
-	let t = L(!1), n = L("");
+function rp(e = _f) {
+	let t = R(!1), n = R("");
 	return {
 		busy: t,
 		error: n,
@@ -2053,7 +2058,7 @@ function np(e = gf) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = _f(t, e), !1;
+				return n.value = ep(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2061,10 +2066,10 @@ function np(e = gf) {
 	};
 }
 // src/conversation/events.ts
-function rp(e) {
+function ip(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function ip(e) {
+function ap(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2073,15 +2078,15 @@ function ip(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var ap = {
+var op = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, op = ({ kind: e }) => ap[e] ?? !0, sp = 4, cp = 24e4, lp = _o, up = class {
+}, sp = ({ kind: e }) => op[e] ?? !0, cp = 4, lp = 24e4, up = go, dp = class {
 	constructor(e, t, n = "") {
-		G(this, "uploads", I([])), G(this, "limits", I(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		K(this, "uploads", L([])), K(this, "limits", L(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2089,11 +2094,11 @@ var ap = {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await lp("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await up("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: U(),
+			id: W(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2107,7 +2112,7 @@ var ap = {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: U(),
+			id: W(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2120,14 +2125,14 @@ var ap = {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: U(),
+			id: W(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = lp("GET /v1/sessions/{session}/files/{seq}", {
+		let r = up("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2136,15 +2141,15 @@ var ap = {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), H).href
+			url: new URL(e.url.slice(1), U).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + cp
+			until: Date.now() + lp
 		}), r;
 	}
 	remove(e) {
-		return lp("DELETE /v1/sessions/{session}/files/{seq}", {
+		return up("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2161,11 +2166,11 @@ var ap = {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= sp && !!n?.status;
-				n && ho(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= cp && !!n?.status;
+				n && mo(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await fo(Math.max(n.retry_ms ?? 0, uo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await uo(Math.max(n.retry_ms ?? 0, lo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2176,14 +2181,14 @@ var ap = {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, H)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, U)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...dp(t),
+					...fp(t),
 					status: e
 				});
 			}, this.current = {
@@ -2193,7 +2198,7 @@ var ap = {
 		});
 	}
 };
-function dp(e) {
+function fp(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2201,11 +2206,11 @@ function dp(e) {
 	}
 }
 // src/conversation/model.ts
-var fp = 30, pp = 8e3, mp = 9e5, hp = class {
+var pp = 30, mp = 8e3, hp = 9e5, gp = class {
 	constructor(e) {
-		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", I([])), G(this, "parties", I(new Map())), G(this, "outbox", I([])), G(this, "typists", I(new Map())), G(this, "answers", I(new Map())), G(this, "originals", I(new Map())), G(this, "read", I(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "originalTimers", new Map()), G(this, "markedRead", 0);
+		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", L([])), K(this, "parties", L(new Map())), K(this, "outbox", L([])), K(this, "typists", L(new Map())), K(this, "answers", L(new Map())), K(this, "originals", L(new Map())), K(this, "read", L(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new up(t, e.token, e.through) : null, this.thread = new ls({
+		this.options = e, this.session = t, this.files = e.token ? new dp(t, e.token, e.through) : null, this.thread = new cs({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2219,7 +2224,7 @@ var fp = 30, pp = 8e3, mp = 9e5, hp = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || us(this.thread, e);
+		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || ls(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2243,17 +2248,17 @@ var fp = 30, pp = 8e3, mp = 9e5, hp = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), pp))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), mp))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), mp);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), hp);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => rp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => ip(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2273,7 +2278,7 @@ var fp = 30, pp = 8e3, mp = 9e5, hp = class {
 		this.thread.dispose();
 	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), rp(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), ip(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2294,25 +2299,25 @@ var fp = 30, pp = 8e3, mp = 9e5, hp = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= fp ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), fp - e);
+		e >= pp ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), pp - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), un(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, gp = 4, _p = 8;
-function em({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = ht(), c = i ?? `menu-${s}`, l = dt(null), u = (e) => {
+}, _p = 4, em = 8;
+function tm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + gp;
-		e.style.left = `${Math.max(_p, Math.min(i, innerWidth - n - _p))}px`, e.style.top = `${a + r > innerHeight - _p ? Math.max(_p, t.top - gp - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + _p;
+		e.style.left = `${Math.max(em, Math.min(i, innerWidth - n - em))}px`, e.style.top = `${a + r > innerHeight - em ? Math.max(em, t.top - _p - r) : a}px`;
 	};
 	return Q(S, { children: [Q("span", {
 		ref: l,
 		class: "opener",
-		children: Q(of, {
+		children: Q(sf, {
 			small: !0,
 			bare: !!n,
 			popovertarget: c,
@@ -2332,7 +2337,7 @@ function em({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), tm(t));
+			t.matches(":popover-open") && (u(t), nm(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2345,13 +2350,13 @@ function em({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function tm(e) {
+function nm(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var nm = (e) => {
+var rm = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && tm(t);
-}, rm = {
+	t?.togglePopover() && nm(t);
+}, im = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2360,60 +2365,60 @@ var nm = (e) => {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, im = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => rm[e] ?? e).trim(), am = [
+}, am = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => im[e] ?? e).trim(), om = [
 	{
 		page: "",
-		icon: ll,
+		icon: ul,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: ul,
+		icon: dl,
 		word: "page.watch",
 		isShown: () => ps.value
 	},
 	{
 		page: "history",
-		icon: dl,
+		icon: fl,
 		word: "page.history"
 	},
 	{
 		page: "reports",
-		icon: fl,
+		icon: pl,
 		word: "page.reports"
 	},
 	{
 		page: "responses",
-		icon: gu,
+		icon: _u,
 		word: "page.responses",
 		isShown: () => ps.value || ms.value
 	}
-], om = (e) => new URL(e || ".", H).href, sm = "holdfast-desk", cm = "holdfast-beside", lm = (e, t) => ({
-	href: `${om(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? cm : t === "" ? sm : void 0
+], sm = (e) => new URL(e || ".", U).href, cm = "holdfast-desk", lm = "holdfast-beside", um = (e, t) => ({
+	href: `${sm(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? lm : t === "" ? cm : void 0
 });
-function um({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return lt(() => pf(() => t.lastReceivedAt), [t]), lt(() => {
-		e === "" && (window.name = sm);
+function dm({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return ct(() => mf(() => t.lastReceivedAt), [t]), ct(() => {
+		e === "" && (window.name = cm);
 	}, [e]), Q("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
 			Q("nav", {
 				class: "rail",
-				"aria-label": B("page.all"),
+				"aria-label": V("page.all"),
 				children: [
-					Q(cl, { class: "mark" }),
-					am.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Q("a", {
-						...lm(e, t),
+					Q(ll, { class: "mark" }),
+					om.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Q("a", {
+						...um(e, t),
 						"aria-current": t === e ? "page" : void 0,
-						children: [Q(n, { size: "large" }), Q("span", { children: B(r) })]
+						children: [Q(n, { size: "large" }), Q("span", { children: V(r) })]
 					}, t)),
-					Q(fm, {})
+					Q(pm, {})
 				]
 			}),
 			a,
 			Q("footer", {
-				class: `status ${df.value ? "" : "lost"}`,
+				class: `status ${ff.value ? "" : "lost"}`,
 				children: [
 					n,
 					Q("span", { class: "grow" }),
@@ -2422,40 +2427,40 @@ function um({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 						class: "keys",
 						onClick: r,
 						children: [
-							B("status.keys"),
+							V("status.keys"),
 							" ",
 							Q("kbd", { children: "?" })
 						]
 					}),
-					Q(dm, { state: t.state.value })
+					Q(fm, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function dm({ state: e }) {
-	let t = ga(ff.value);
+function fm({ state: e }) {
+	let t = ha(pf.value);
 	return Q(S, { children: [Q("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Q("span", { class: `dot ${df.value ? "on" : ""}` }), B(df.value ? "status.current" : "status.lost", { time: t })]
+		children: [Q("span", { class: `dot ${ff.value ? "on" : ""}` }), V(ff.value ? "status.current" : "status.lost", { time: t })]
 	}), Q("span", {
 		class: "unseen",
 		role: "status",
-		children: df.value ? "" : B("status.away")
+		children: ff.value ? "" : V("status.away")
 	})] });
 }
-function fm() {
+function pm() {
 	let e = Y.value?.nick ?? Y.value?.agent ?? "";
 	return Q("div", {
 		class: "self",
 		children: [Q("button", {
 			type: "button",
 			popovertarget: "self",
-			"aria-label": B("self.menu", { name: e }),
+			"aria-label": V("self.menu", { name: e }),
 			title: e,
-			children: Q(cf, {
+			children: Q(lf, {
 				name: e,
 				highlighted: !0
 			})
@@ -2466,53 +2471,53 @@ function fm() {
 			children: [Q("p", { children: Q("b", {
 				dir: "auto",
 				children: e
-			}) }), Q(of, {
+			}) }), Q(sf, {
 				small: !0,
 				onClick: () => void sc(),
-				children: B("self.signOut")
+				children: V("self.signOut")
 			})]
 		})]
 	});
 }
 // src/staff/sso/popup.ts
-var pm = "popup-", mm = 500, hm = () => window.parent !== window, gm = () => window.open("", "_blank", "popup,width=520,height=680");
-function _m(e) {
+var mm = "popup-", hm = 500, gm = () => window.parent !== window, _m = () => window.open("", "_blank", "popup,width=520,height=680");
+function eh(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), mm);
+		}, i = setInterval(() => e.closed && n(null), hm);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var eh = 45e3, th = 1e3, nh = () => X("GET /v1/sign-in", { timeoutMs: eh });
-async function rh(e) {
+var th = 45e3, nh = 1e3, rh = () => X("GET /v1/sign-in", { timeoutMs: th });
+async function ih(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function ih(e) {
-	if (!isSecureContext) return { reason: "insecure" };
-	if (hm()) return ah(e);
-	let t = await oh(e, U());
-	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
-}
 async function ah(e) {
-	let t = gm();
+	if (!isSecureContext) return { reason: "insecure" };
+	if (gm()) return oh(e);
+	let t = await sh(e, W());
+	return "reason" in t ? t : (J.set("sso", t.pending), location.assign(t.url), null);
+}
+async function oh(e) {
+	let t = _m();
 	if (!t) return { reason: "blocked" };
-	let n = await oh(e, pm + U());
+	let n = await sh(e, mm + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await _m(t);
-	return r ? ch(r, n.pending, rc) : { reason: "denied" };
+	let r = await eh(t);
+	return r ? lh(r, n.pending, rc) : { reason: "denied" };
 }
-async function oh(e, t) {
-	let n = await nh().catch(() => null);
+async function sh(e, t) {
+	let n = await rh().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
-	let [i, a] = [U(), U() + U()], o = {
+	let [i, a] = [W(), W() + W()], o = {
 		provider: e,
 		issuer: r.issuer,
 		state: t,
@@ -2522,13 +2527,13 @@ async function oh(e, t) {
 	}, s = new URL(r.authorize), c = {
 		response_type: "code",
 		client_id: r.client,
-		redirect_uri: H.href,
+		redirect_uri: U.href,
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await rh(a),
+		code_challenge: await ih(a),
 		code_challenge_method: "S256",
-		...J.get("signedOut") ? { max_age: "0" } : {}
+		...fs.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
 	return {
@@ -2536,24 +2541,24 @@ async function oh(e, t) {
 		pending: o
 	};
 }
-async function sh() {
+async function ch() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
 		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
 	}(e)) return;
-	let t = q.get("sso");
-	q.remove("sso"), history.replaceState(null, "", t?.page ?? H.href);
-	let n = await ch(e, t, nc);
-	n && q.set("ssoFailure", n), location.reload();
+	let t = J.get("sso");
+	J.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
+	let n = await lh(e, t, nc);
+	n && J.set("ssoFailure", n), location.reload();
 }
-async function ch(e, t, n) {
+async function lh(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, th)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, nh)
 	};
 	try {
 		return n(await X("POST /v1/sign-in", {
@@ -2562,20 +2567,20 @@ async function ch(e, t, n) {
 				code: c,
 				verifier: a,
 				nonce: o,
-				redirect: H.href,
+				redirect: U.href,
 				device: ec()
 			},
-			timeoutMs: eh
-		})), J.remove("signedOut"), null;
+			timeoutMs: th
+		})), fs.remove("signedOut"), null;
 	} catch (e) {
-		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+		return !(e instanceof q) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: co(e.message)
+			detail: so(e.message)
 		};
 	}
 }
 // src/staff/sso/i18n.ts
-var lh = {
+var uh = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2589,7 +2594,7 @@ var lh = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, uh = {
+}, dh = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2603,46 +2608,46 @@ var lh = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, dh = mi(lh, { de: async () => ({ default: uh }) }), fh = (e) => e && {
-	text: dh(e.reason),
+}, fh = pi(uh, { de: async () => ({ default: dh }) }), ph = (e) => e && {
+	text: fh(e.reason),
 	detail: e.detail
 };
-function ph() {
+function mh() {
 	return Q("main", {
 		class: "sign-in",
 		children: Q("div", {
 			class: "methods",
 			children: [
-				Q(cl, { class: "mark" }),
-				Q("h1", { children: B("signIn.title") }),
-				Q(mh, {})
+				Q(ll, { class: "mark" }),
+				Q("h1", { children: V("signIn.title") }),
+				Q(hh, {})
 			]
 		})
 	});
 }
-function mh() {
-	let { value: e } = L(function() {
+function hh() {
+	let { value: e } = R(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
-	return lt(() => {
-		e && sh();
+	return ct(() => {
+		e && ch();
 	}, [e]), e ? Q("p", {
 		role: "status",
-		children: dh("finishing")
-	}) : Q(hh, {});
+		children: fh("finishing")
+	}) : Q(gh, {});
 }
-function hh() {
-	let e = L(J.get("methods")), t = L(null);
-	lt(() => {
-		t.value = fh(function() {
-			let e = q.get("ssoFailure");
-			return q.remove("ssoFailure"), e;
-		}()), es(nh).then((t) => {
-			J.set("methods", t), e.value = t;
+function gh() {
+	let e = R(fs.get("methods")), t = R(null);
+	ct(() => {
+		t.value = ph(function() {
+			let e = J.get("ssoFailure");
+			return J.remove("ssoFailure"), e;
+		}()), _o(rh).then((t) => {
+			fs.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = hs.value, i = r && (r === "sign_out_unconfirmed" ? dh("unconfirmed") : gf({ code: r })), a = Q(gh, {
+	let n = e.value?.providers ?? [], r = hs.value, i = r && (r === "sign_out_unconfirmed" ? fh("unconfirmed") : _f({ code: r })), a = Q(_h, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2655,29 +2660,29 @@ function hh() {
 				children: t.value.detail
 			})]
 		}),
-		n.map(({ provider: e, title: n }, r) => Q(of, {
+		n.map(({ provider: e, title: n }, r) => Q(sf, {
 			primary: r === 0,
-			onClick: async () => t.value = fh(await ih(e)),
-			children: dh("continue", { title: n })
+			onClick: async () => t.value = ph(await ah(e)),
+			children: fh("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Q("p", {
 			class: "or soft",
-			children: dh("or")
+			children: fh("or")
 		}),
 		o ? Q("details", { children: [Q("summary", {
 			class: "soft",
-			children: dh("admins")
+			children: fh("admins")
 		}), a] }) : a
 	] });
 }
-function gh({ isMain: e, onTrouble: t }) {
-	let n = L(!1), r = async (e) => {
+function _h({ isMain: e, onTrouble: t }) {
+	let n = R(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
 			await tc(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof K) || e.status === 0 ? B("signIn.silent") : gf(e.details)), n.value = !1;
+			t(!(e instanceof q) || e.status === 0 ? V("signIn.silent") : _f(e.details)), n.value = !1;
 		}
 	};
 	return Q("form", {
@@ -2686,8 +2691,8 @@ function gh({ isMain: e, onTrouble: t }) {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			Q(sf, {
-				label: B("signIn.name"),
+			Q(cf, {
+				label: V("signIn.name"),
 				id: "agent",
 				name: "agent",
 				autocomplete: "username",
@@ -2696,30 +2701,30 @@ function gh({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Q(sf, {
-				label: B("signIn.password"),
+			Q(cf, {
+				label: V("signIn.password"),
 				id: "password",
 				name: "password",
 				type: "password",
 				autocomplete: "current-password",
 				required: !0
 			}),
-			Q(of, {
+			Q(sf, {
 				type: "submit",
 				primary: e,
 				disabled: n.value,
-				children: B("signIn.go")
+				children: V("signIn.go")
 			})
 		]
 	});
 }
 // src/staff/socket.ts
-var _h = {
+var eg = {
 	before: 18e5,
 	retry: 6e4
-}, eg = 2 ** 31 - 1, tg = class {
+}, tg = 2 ** 31 - 1, ng = class {
 	constructor(e, t) {
-		G(this, "state", I("connecting")), G(this, "models", I(new Map())), G(this, "options", void 0), G(this, "socket", void 0), G(this, "renewTimer", void 0), G(this, "resumedByServer", new Set()), G(this, "unopened", new Set()), this.options = t, this.socket = new is({
+		K(this, "state", L("connecting")), K(this, "models", L(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new rs({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
 			token: () => Y.value?.token ?? e.token,
 			onFrame: (e) => this.receive(e),
@@ -2753,7 +2758,7 @@ var _h = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new hp({
+		let a = new gp({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === Y.value?.agent,
@@ -2819,7 +2824,7 @@ var _h = {
 		try {
 			await X("GET /v1/agents/me", {});
 		} catch (e) {
-			return !(e instanceof K) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof q) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
@@ -2830,7 +2835,7 @@ var _h = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(Y.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(eg, Math.max(0, t - Math.min(_h.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(tg, Math.max(0, t - Math.min(eg.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -2842,34 +2847,34 @@ var _h = {
 					...await X("POST /v1/agents/me/token", { body: {} })
 				});
 			} catch (e) {
-				if (!(e instanceof K) || !e.retryable) return;
-				await fo(_h.retry);
+				if (!(e instanceof q) || !e.retryable) return;
+				await uo(eg.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function ng() {
+function rg() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var rg = I(ng());
-addEventListener("popstate", () => rg.value = ng());
-function ig(e, { step: t = !1 } = {}) {
+var ig = L(rg());
+addEventListener("popstate", () => ig.value = rg());
+function ag(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...rg.peek(),
+		...ig.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), rg.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), ig.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function ag(e, t) {
+function og(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function og(e) {
+function sg(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { od as $, W as $t, sf as A, dr as An, Z as At, fu as B, S as Bn, il as Bt, ff as C, R as Cn, _l as Ct, mf as D, fn as Dn, tl as Dt, uf as E, ui as En, dc as Et, dd as F, dt as Fn, pc as Ft, pl as G, Y as Gt, pu as H, fe as Hn, X as Ht, ld as I, ut as In, uc as It, tf as J, ic as Jt, sd as K, _s as Kt, ad as L, ht as Ln, nl as Lt, ru as M, ft as Mn, cc as Mt, md as N, pt as Nn, lc as Nt, cf as O, un as On, hc as Ot, af as P, mt as Pn, fc as Pt, ul as Q, G as Qt, tu as R, st as Rn, _c as Rt, gf as S, pi as Sn, pd as St, pf as T, L as Tn, Q as Tt, cd as U, b as Un, ms as Ut, _u as V, A as Vn, rl as Vt, du as W, ps as Wt, lu as X, K as Xt, uu as Y, fs as Yt, fd as Z, es as Zt, ip as _, da as _n, au as _t, tg as a, co as an, mu as at, np as b, z as bn, ud as bt, um as c, ga as cn, eu as ct, im as d, eo as dn, hu as dt, uo as en, iu as et, em as f, ao as fn, ml as ft, op as g, ha as gn, gd as gt, rp as h, ro as hn, gl as ht, rg as i, V as in, ou as it, rd as j, I as jn, mc as jt, of as k, or as kn, gc as kt, om as l, no as ln, id as lt, hp as m, ma as mn, gu as mt, ag as n, U as nn, ed as nt, ph as o, so as on, nf as ot, nm as p, _a as pn, td as pt, _d as q, sc as qt, ig as r, fo as rn, nu as rt, dm as s, B as sn, hl as st, og as t, H as tn, hd as tt, lm as u, io as un, rf as ut, ep as v, la as vn, ef as vt, df as w, _i as wn, sl as wt, tp as x, mi as xn, su as xt, _f as y, sa as yn, nd as yt, cu as z, lt as zn, el as zt };
+export { sd as $, G as $t, cf as A, ur as An, Z as At, pu as B, S as Bn, al as Bt, pf as C, z as Cn, eu as Ct, hf as D, dn as Dn, nl as Dt, df as E, li as En, dc as Et, fd as F, ut as Fn, pc as Ft, ml as G, Y as Gt, mu as H, de as Hn, X as Ht, ud as I, lt as In, uc as It, nf as J, ic as Jt, cd as K, _s as Kt, od as L, mt as Ln, rl as Lt, iu as M, dt as Mn, cc as Mt, hd as N, ft as Nn, lc as Nt, lf as O, ln as On, hc as Ot, of as P, pt as Pn, fc as Pt, dl as Q, K as Qt, nu as R, ot as Rn, el as Rt, _f as S, fi as Sn, md as St, mf as T, R as Tn, Q as Tt, ld as U, b as Un, ms as Ut, ed as V, j as Vn, il as Vt, fu as W, ps as Wt, uu as X, q as Xt, du as Y, ds as Yt, pd as Z, _o as Zt, ap as _, ua as _n, ou as _t, ng as a, so as an, hu as at, rp as b, B as bn, dd as bt, dm as c, ha as cn, tu as ct, am as d, _a as dn, gu as dt, lo as en, au as et, tm as f, io as fn, hl as ft, sp as g, ma as gn, _d as gt, ip as h, no as hn, _l as ht, ig as i, H as in, su as it, id as j, L as jn, mc as jt, sf as k, ar as kn, _c as kt, sm as l, to as ln, ad as lt, gp as m, pa as mn, _u as mt, og as n, W as nn, td as nt, mh as o, oo as on, rf as ot, rm as p, ga as pn, nd as pt, ef as q, sc as qt, ag as r, uo as rn, ru as rt, fm as s, V as sn, gl as st, sg as t, U as tn, gd as tt, um as u, ro as un, af as ut, tp as v, ca as vn, tf as vt, ff as w, gi as wn, cl as wt, np as x, pi as xn, cu as xt, ep as y, oa as yn, rd as yt, lu as z, ct as zn, tl as zt };

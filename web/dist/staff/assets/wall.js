@@ -1,9 +1,9 @@
-import { At as e, Bn as t, Cn as n, Gt as r, Ht as i, Mn as a, Mt as o, Nt as s, St as c, T as l, Tn as u, Tt as d, Vn as f, Yt as p, a as m, fn as h, i as g, n as _, nn as v, o as y, on as b, s as x, t as S, w as C, wn as w, zn as T } from "./shared.js";
-import { c as E, m as D, n as O, p as k, t as A } from "./board.js";
+import { At as e, Bn as t, Cn as n, Gt as r, Ht as i, Mn as a, Mt as o, Nt as s, St as c, T as l, Tn as u, Tt as d, Vn as f, Yt as p, a as m, fn as h, i as g, n as _, nn as v, o as y, on as b, s as x, t as S, w as C, wn as w, x as T, zn as E } from "./shared.js";
+import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
-var j = 4, M = 432e5, N = (e, t) => t.getHours() === j && t.getTime() - e > M;
+var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
 // src/watch/wall/totals.ts
-function P(e) {
+function F(e) {
 	let t = (t) => e.reduce((e, n) => e + n[t], 0), n = (e, t) => t ? e / t : null, r = e.filter((e) => e.service_level_base > 0);
 	return {
 		offered: t("offered"),
@@ -15,49 +15,49 @@ function P(e) {
 	};
 }
 // src/watch/wall/Today.tsx
-var F = (e, t) => e.toLocaleString(n.value, {
+var I = (e, t) => e.toLocaleString(n.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
-function I({ queues: e }) {
-	let t = P(e), { target: r, asaMs: i } = t, a = (e) => d("div", {
+function L({ queues: e }) {
+	let t = F(e), { target: r, asaMs: a } = t, o = T(() => i("GET /v1/statistics/metrics", {}), "").data.value, s = (e) => d("div", {
 		"data-metric": e,
-		children: [d("dt", { children: D(`today.${e}`) }), d("dd", { children: t[e].toLocaleString(n.value) })]
+		children: [d("dt", { children: O(`today.${e}`) }), d("dd", { children: t[e].toLocaleString(n.value) })]
 	});
 	return d("section", {
 		class: "card today",
-		children: [d("h2", { children: D("today.title") }), d("dl", { children: [
-			a("offered"),
-			a("answered"),
-			a("abandoned"),
+		children: [d("h2", { children: [O("today.title"), o?.sample && d("small", { children: O("today.sample") })] }), d("dl", { children: [
+			s("offered"),
+			s("answered"),
+			s("abandoned"),
 			d("div", {
 				"data-metric": "service_level",
-				children: [d("dt", { children: r === null ? D("today.level") : D("today.levelTarget", { target: F(r, 0) }) }), d("dd", { children: d(L, { queues: e }) })]
+				children: [d("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), d("dd", { children: d(R, { queues: e }) })]
 			}),
 			d("div", {
 				"data-metric": "asa",
-				children: [d("dt", { children: D("today.asa") }), d("dd", { children: i === null ? "–" : h(Math.round(i / 1e3)) })]
+				children: [d("dt", { children: O("today.asa") }), d("dd", { children: a === null ? "–" : h(Math.round(a / 1e3)) })]
 			})
 		] })]
 	});
 }
-function L({ queues: e }) {
-	let { serviceLevel: t, target: n } = P(e), r = _(t, n);
+function R({ queues: e }) {
+	let { serviceLevel: t, target: n } = F(e), r = _(t, n);
 	return d("span", {
 		class: `time ${r}`,
 		children: [
 			r && d(c, {}),
-			t === null ? "–" : F(t, 1),
+			t === null ? "–" : I(t, 1),
 			r && d("span", {
 				class: "unseen",
-				children: [", ", D("today.missed")]
+				children: [", ", O("today.missed")]
 			})
 		]
 	});
 }
 // src/watch/wall/Wall.tsx
-var R = 8;
-function z({ who: t }) {
+var z = 8;
+function B({ who: t }) {
 	let n = u(null), r = a(() => {
 		let e = new m(t, {
 			store: new p("sessionStorage", "holdfast.wall."),
@@ -74,13 +74,13 @@ function z({ who: t }) {
 		});
 		return e;
 	}, []);
-	T(() => {
+	E(() => {
 		r.start();
 		let e = [
 			l(() => r.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					N(e, new Date()) && await i("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					P(e, new Date()) && await i("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -102,68 +102,68 @@ function z({ who: t }) {
 		children: [
 			d("h1", {
 				class: "unseen",
-				children: D("wall.title")
+				children: O("wall.title")
 			}),
-			n.value ? d(B, { board: A(n.value, s) }) : d("p", {
+			n.value ? d(V, { board: j(n.value, s) }) : d("p", {
 				role: "status",
-				children: D("board.waits")
+				children: O("board.waits")
 			}),
 			d("footer", { children: [
 				d(x, {}),
 				d("span", { class: "grow" }),
-				d("span", { children: c || D("wall.everything") })
+				d("span", { children: c || O("wall.everything") })
 			] })
 		]
 	});
 }
-function B({ board: e }) {
+function V({ board: e }) {
 	let n = e.today?.queues;
 	return d(t, { children: [
-		d(O, {
+		d(k, {
 			board: e,
 			trend: {}
 		}),
-		n && d(I, { queues: n }),
+		n && d(L, { queues: n }),
 		d("section", {
 			class: "card",
 			children: d("table", { children: [d("thead", { children: d("tr", { children: [
 				d("th", {
 					scope: "col",
-					children: D("queues.name")
+					children: O("queues.name")
 				}),
 				d("th", {
 					scope: "col",
 					class: "n",
-					children: D("queues.line")
+					children: O("queues.line")
 				}),
 				d("th", {
 					scope: "col",
 					class: "n",
-					children: D("queues.longest")
+					children: O("queues.longest")
 				}),
 				d("th", {
 					scope: "col",
 					class: "n",
-					children: D("queues.room")
+					children: O("queues.room")
 				}),
 				n && d(t, { children: [d("th", {
 					scope: "col",
 					class: "n",
-					children: D("today.queueOffered")
+					children: O("today.queueOffered")
 				}), d("th", {
 					scope: "col",
 					class: "n",
-					children: D("today.queueLevel")
+					children: O("today.queueLevel")
 				})] })
-			] }) }), d("tbody", { children: k(e.queues).slice(0, R).map((e) => d(V, {
+			] }) }), d("tbody", { children: A(e.queues).slice(0, z).map((e) => d(H, {
 				row: e,
 				today: n?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function V({ row: { queue: e, waiting: n, longest_since: r, ready: i }, today: a }) {
-	let o = E(r);
+function H({ row: { queue: e, waiting: n, longest_since: r, ready: i }, today: a }) {
+	let o = D(r);
 	return d("tr", {
 		class: o.heat,
 		children: [
@@ -194,14 +194,14 @@ function V({ row: { queue: e, waiting: n, longest_since: r, ready: i }, today: a
 				children: a[0]?.offered ?? 0
 			}), d("td", {
 				class: "n",
-				children: d(L, { queues: a })
+				children: d(R, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
-var H = document.getElementById("page");
-await w(navigator.languages, b), H && f(d(function() {
+var U = document.getElementById("page");
+await w(navigator.languages, b), U && f(d(function() {
 	let e = r.value;
-	return e ? d(z, { who: e }, e.agent) : d(y, {});
-}, {}), H);
+	return e ? d(B, { who: e }, e.agent) : d(y, {});
+}, {}), U);

@@ -133,6 +133,7 @@ var e = {
 	"wall.title": "Lage, an der Wand",
 	"wall.everything": "Alle Bereiche",
 	"today.title": "Heute",
+	"today.sample": "Beispieldaten",
 	"today.offered": "Eingereiht",
 	"today.answered": "Angenommen",
 	"today.abandoned": "Abgebrochen",
