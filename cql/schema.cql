@@ -278,3 +278,34 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.statistics (
   AND speculative_retry = 'MIN(99p,20ms)'
   AND default_time_to_live = 0
   AND comment = 'statistics for reports';
+
+-- Legal holds, erasure requests and the state of retention. Rows are changed by lightweight transactions only,
+-- and one of them is rewritten for every batch of erasures, so its versions should be compacted soon.
+CREATE TABLE IF NOT EXISTS ${keyspace}.privacy (
+    subject blob,
+    item blob,
+    body blob,
+    PRIMARY KEY (subject, item)
+) WITH CLUSTERING ORDER BY (item ASC)
+  AND compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': '2', 'max_threshold': '32'}
+  AND gc_grace_seconds = 864000
+  AND caching = {'keys': 'ALL', 'rows_per_partition': 'NONE'}
+  AND read_repair = 'BLOCKING'
+  AND speculative_retry = 'MIN(99p,20ms)'
+  AND default_time_to_live = 0
+  AND comment = 'legal holds, erasure and retention';
+
+-- The audit log, by period and by object. Rows are written once. The options are those of record_index.
+CREATE TABLE IF NOT EXISTS ${keyspace}.audit (
+    subject blob,
+    entry blob,
+    body blob,
+    PRIMARY KEY (subject, entry)
+) WITH CLUSTERING ORDER BY (entry ASC)
+  AND compaction = {'class': 'SizeTieredCompactionStrategy', 'unchecked_tombstone_compaction': 'true'}
+  AND gc_grace_seconds = 864000
+  AND caching = {'keys': 'ALL', 'rows_per_partition': 'NONE'}
+  AND read_repair = 'BLOCKING'
+  AND speculative_retry = 'MIN(99p,20ms)'
+  AND default_time_to_live = 0
+  AND comment = 'the audit log';

@@ -36,6 +36,8 @@ pub const fn columns(table: Table) -> (&'static str, &'static str, &'static str)
         Table::SmsParts => ("sms_parts", "bucket", "part"),
         Table::Changes => ("changes", "quarter", "position"),
         Table::Statistics => ("statistics", "subject", "item"),
+        Table::Privacy => ("privacy", "subject", "item"),
+        Table::Audit => ("audit", "subject", "entry"),
     }
 }
 
@@ -134,7 +136,11 @@ fn texts(keyspace: &str, table: Table) -> Vec<Text> {
     let at = format!("{keyspace}.{name}");
     let write = |text: String| Text(text, How::Idempotent);
     // What is changed by compare and set is read so, too: a plain quorum may miss one that is under way.
-    let how = if matches!(table, Table::Cluster | Table::Config) { How::Serial } else { How::Idempotent };
+    let how = if matches!(table, Table::Cluster | Table::Config | Table::Privacy) {
+        How::Serial
+    } else {
+        How::Idempotent
+    };
     let slice = |end: &str, order: &str| {
         Text(format!("SELECT {c}, body FROM {at} WHERE {p} = ? AND {c} >= ?{end}{order}"), how)
     };

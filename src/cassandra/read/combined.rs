@@ -41,7 +41,9 @@ impl Shape {
             | Table::ChannelAddresses
             | Table::SmsParts
             | Table::Changes
-            | Table::Statistics => false,
+            | Table::Statistics
+            | Table::Privacy
+            | Table::Audit => false,
         };
         let shape = || Self { table: slice.table, from: slice.from.clone(), to: slice.to.clone() };
         (is_common && !slice.reverse).then(shape)

@@ -135,7 +135,8 @@ impl Gather {
             | Table::RecordIndex
             | Table::Workbins
             | Table::Changes => 128,
-            Table::ChannelAddresses | Table::SmsParts => 256,
+            Table::ChannelAddresses | Table::SmsParts | Table::Audit => 256,
+            Table::Privacy => 4 << 10,
             Table::Statistics => 512,
         };
         Self {

@@ -52,11 +52,16 @@ pub enum Table {
     Changes,
     /// `(kind of row, id) / depends on the kind`: summaries, intervals and rollups for reports.
     Statistics,
+    /// `(kind of row, id) / depends on the kind`: legal holds, erasure requests and the state of retention.
+    /// Changed by [`Rows::compare_and_set`] only.
+    Privacy,
+    /// `(kind of entry, period or object) / time, id`: the audit log. Each row is written once.
+    Audit,
 }
 
 impl Table {
     /// Every table, in the order of the schema.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 18] = [
         Self::Cluster,
         Self::Fences,
         Self::Heads,
@@ -73,6 +78,8 @@ impl Table {
         Self::SmsParts,
         Self::Changes,
         Self::Statistics,
+        Self::Privacy,
+        Self::Audit,
     ];
 
     /// Whether rows of this table may be written again with other content, so that timestamps decide.

@@ -30,6 +30,8 @@ pub(super) const fn tag(table: Table) -> u8 {
         Table::SmsParts => 14,
         Table::Changes => 15,
         Table::Statistics => 16,
+        Table::Privacy => 17,
+        Table::Audit => 18,
     }
 }
 

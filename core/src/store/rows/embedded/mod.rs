@@ -413,7 +413,8 @@ impl Rows for Embedded {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
-        let is_claimed = matches!(table, Table::Cluster | Table::Config | Table::ChannelAddresses);
+        let is_claimed =
+            matches!(table, Table::Cluster | Table::Config | Table::ChannelAddresses | Table::Privacy);
         assert!(is_claimed, "this table is never changed by compare-and-set");
         assert!(key::fits(&key.0), "a partition key is shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
