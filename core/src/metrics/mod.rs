@@ -9,6 +9,7 @@ mod files;
 mod held;
 mod messaging;
 mod page;
+mod privacy;
 mod reports;
 pub mod table;
 #[cfg(test)]
@@ -27,6 +28,7 @@ pub use files::Files;
 pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
 pub use messaging::Messaging;
 pub use page::page;
+pub use privacy::Privacy;
 /// A gauge by itself, for who counts in more places than one.
 pub use prometheus::IntGauge;
 pub use reports::Reports;
@@ -44,6 +46,7 @@ struct All {
     contacts: Contacts,
     messaging: Messaging,
     reports: Reports,
+    privacy: Privacy,
     process: Process,
 }
 
@@ -64,6 +67,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         contacts: Contacts::register(&registry),
         messaging: Messaging::register(&registry),
         reports: Reports::register(&registry),
+        privacy: Privacy::register(&registry),
         process: Process::register(&registry),
         registry,
     }
@@ -146,6 +150,12 @@ pub fn messaging() -> &'static Messaging {
 #[must_use]
 pub fn reports() -> &'static Reports {
     &ALL.reports
+}
+
+/// The metrics of erasure, retention and the audit log.
+#[must_use]
+pub fn privacy() -> &'static Privacy {
+    &ALL.privacy
 }
 
 /// What is counted of files.

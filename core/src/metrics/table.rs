@@ -185,6 +185,14 @@ metrics! {
         "How far this node's search index lags behind the change feed. 0 on nodes without an index.";
     EXPORT_AGE = Gauge "holdfast_export_age_seconds" [] "seconds"
         "Time since the nightly export was last up to date. 0 on nodes that do not run it.";
+    ERASURES_OPEN = Gauge "holdfast_erasures_open" [] "requests"
+        "Erasure requests that are still running. 0 on nodes that do not run the maintenance task.";
+    ERASED = Counter "holdfast_erased_total" ["kind", "why"] "objects"
+        "Erased data, by kind (conversation, contact, agent_day) and reason (request, retention).";
+    RETENTION_PAUSED = Gauge "holdfast_retention_paused" [] "0 or 1"
+        "1 while retention waits for an admin to confirm the date after a clock jump.";
+    AUDIT_DROPPED = Counter "holdfast_audit_dropped_total" [] "entries"
+        "Audit entries about access that were not stored because the queue was full.";
     PARKED = Counter "holdfast_parked_total" [] "conversations"
         "Times that a conversation was parked.";
     UNPARKED = Counter "holdfast_unparked_total" ["why"] "conversations"

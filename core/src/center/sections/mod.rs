@@ -6,6 +6,7 @@ pub mod flow;
 pub mod integrations;
 mod mask;
 pub mod messaging;
+pub mod privacy;
 pub mod reports;
 pub mod routing;
 pub mod service;
@@ -103,6 +104,10 @@ pub struct Center {
     /// enables reports and search.
     #[key(nested::<reports::Reports>())]
     pub reports: Option<reports::Reports>,
+    /// Retention of contacts, agents' journals and the audit log. On an upgraded store, an empty table raises
+    /// the level to 3, which enables the audit log, erasure and imports.
+    #[key(nested::<privacy::Privacy>())]
+    pub privacy: Option<privacy::Privacy>,
     /// On an edge, which has no secrets: what the nodes say about `push`.
     #[key(skip)]
     pub relayed_push: Option<messaging::PublicPush>,

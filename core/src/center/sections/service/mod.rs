@@ -114,6 +114,9 @@ pub struct Service {
     /// How reports read customer satisfaction. By default `customer.stars` holds 1 to 5, and 4 is satisfied.
     #[key(nested::<Survey>())]
     pub survey: Option<Survey>,
+    /// How long a conversation is kept after its end. By default it is kept forever.
+    #[key(super::privacy::PERIOD)]
+    pub keep: Option<u64>,
     /// An existing Genesys Mobile Services server that handles part of this service's chats during a
     /// migration.
     #[key(nested::<Upstream>())]

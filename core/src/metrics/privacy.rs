@@ -1,0 +1,36 @@
+//! The metrics of erasure, retention and the audit log.
+
+use prometheus::{IntCounter, IntCounterVec, IntGauge, Registry};
+
+use super::held::{counter, counters, gauge};
+use super::table;
+
+/// The handles of those metrics. A gauge is 0 on a node that does not do the work.
+#[derive(Debug)]
+pub struct Privacy {
+    pub erasures_open: IntGauge,
+    pub erased: IntCounterVec,
+    pub retention_paused: IntGauge,
+    pub audit_dropped: IntCounter,
+}
+
+impl Privacy {
+    pub(super) fn register(registry: &Registry) -> Self {
+        let erased = counters(registry, table::ERASED);
+        for (kind, why) in [
+            ("conversation", "request"),
+            ("conversation", "retention"),
+            ("contact", "request"),
+            ("contact", "retention"),
+            ("agent_day", "retention"),
+        ] {
+            erased.with_label_values(&[kind, why]);
+        }
+        Self {
+            erasures_open: gauge(registry, table::ERASURES_OPEN),
+            erased,
+            retention_paused: gauge(registry, table::RETENTION_PAUSED),
+            audit_dropped: counter(registry, table::AUDIT_DROPPED),
+        }
+    }
+}
