@@ -1,6 +1,7 @@
 //! Tests through the front door: the real binary as a process, asked over its listeners as clients ask. Never reaches
 //! inside the server.
 
+mod admin;
 mod api;
 mod bad;
 mod crash;
@@ -12,7 +13,6 @@ mod metrics;
 mod proxy;
 mod released;
 mod reports;
-mod stop;
 mod support;
 mod text;
 mod typed;

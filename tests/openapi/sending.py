@@ -38,3 +38,21 @@ def tour(documents):
             staff.request(f"POST {path}/messages", KEY, 409, json={"text": "Hello"})
             staff.request(f"POST {path}/messages", KEY, json={"template": "news", "reply_to": 1})
             staff.request(f"GET {path}/events", KEY)
+
+
+# Nothing is sent, so the URLs are never requested.
+STATUS_CONFIGURATION = """
+[messaging]
+public_url = "http://127.0.0.1:1"
+[channel.bot]
+kind = "telegram"
+service = "support"
+token = "1:key"
+api_url = "http://127.0.0.1:1"
+"""
+
+
+def channel_status(documents):
+    with node(documents, STATUS_CONFIGURATION) as listeners:
+        (channel,) = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]
+        assert (channel["name"], channel["status"]) == ("bot", "ok"), channel

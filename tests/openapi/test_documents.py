@@ -11,7 +11,6 @@ import contacts
 import delivery
 import notifications
 import sending
-from channel_status import channel_status
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from moderation import blocking_and_retraction
 from openapi_spec_validator import OpenAPIV31SpecValidator
@@ -204,7 +203,7 @@ class Documents(unittest.TestCase):
         routing(all_documents)
         tags_and_deadlines(all_documents)
         blocking_and_retraction(all_documents)
-        channel_status(all_documents)
+        sending.channel_status(all_documents)
         with node(all_documents, collaboration.CONFIGURATION) as listeners:
             collaboration.tour(listeners)
         with node(all_documents, contacts.CONFIGURATION) as listeners:

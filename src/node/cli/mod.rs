@@ -1,5 +1,6 @@
 //! The command line: what can be asked of `holdfast`, with help that teaches. Parses and hands over; never holds logic.
 
+mod admin;
 mod center;
 mod channel;
 mod cluster;
@@ -12,7 +13,6 @@ mod remote;
 mod responses;
 pub(super) mod routing;
 mod schema;
-mod secrets;
 mod serve;
 mod statistics;
 
@@ -22,6 +22,7 @@ use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 
+use self::admin::secrets;
 use self::demo::{Initial, SampleOptions};
 use super::assembly::Build;
 use super::config::Role;

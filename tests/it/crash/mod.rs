@@ -7,6 +7,7 @@ mod later;
 mod nobody;
 mod poison;
 mod restored;
+mod stop;
 
 use std::time::Duration;
 

@@ -52,6 +52,10 @@ const CHANNEL_TESTS: [&str; 3] = ["--test=adapters", "--test=simulator", "--test
 const REPORT_TESTS: [&str; 5] =
     ["--test=reports", "--test=statistics", "--test=sample", "--test=search", "--test=indexer"];
 
+/// The test targets of the crates in `admin`.
+const ADMIN_TESTS: [&str; 5] =
+    ["--test=audit", "--test=editor", "--test=privacy", "--test=records", "--test=spreadsheet"];
+
 /// The minutes that each part took.
 type Minutes = Vec<(&'static str, Duration)>;
 
@@ -106,6 +110,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     part("fuzz corpus", &mut cargo(&["test", "--workspace", "--test", "fuzz"]))?;
     part("channel adapters", &mut cargo(&[&["test", "--workspace"], &CHANNEL_TESTS[..]].concat()))?;
     part("reports and search", &mut cargo(&[&["test", "--workspace"], &REPORT_TESTS[..]].concat()))?;
+    part("administration", &mut cargo(&[&["test", "--workspace"], &ADMIN_TESTS[..]].concat()))?;
     rules()?;
     part("the cluster", &mut cargo(&["test", "--workspace", "--test", "link", "--test", "contract"]))?;
     part("end-to-end tests", &mut cargo(&["test", "--workspace", "--test", "it"]))?;

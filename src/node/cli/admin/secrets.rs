@@ -7,8 +7,8 @@ use argon2::password_hash::PasswordHasher as _;
 use aws_lc_rs::digest::{SHA256, digest};
 use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 
-use super::super::exit::Exit;
-use super::Wrong;
+use crate::node::cli::Wrong;
+use crate::node::exit::Exit;
 use crate::text::normalize::composed;
 
 /// Shortest password that is hashed, characters.

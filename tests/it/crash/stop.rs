@@ -6,10 +6,10 @@ use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use super::support::http::ask;
-use super::support::node::{Plan, holdfast, run};
-use super::support::wait::until;
-use super::support::{Agent, Customer, Node};
+use crate::support::http::ask;
+use crate::support::node::{Plan, holdfast, run};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
 async fn a_stop_is_gentle_and_nothing_is_lost() {

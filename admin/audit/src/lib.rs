@@ -1,0 +1,1 @@
+//! Holdfast's stored audit log.

@@ -1,0 +1,1 @@
+//! Tests of `holdfast-audit`, through its public interface.

@@ -1,0 +1,1 @@
+//! Edits Holdfast's configuration text, redacts its secrets and compares versions.

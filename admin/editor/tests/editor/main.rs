@@ -1,0 +1,1 @@
+//! Tests of `holdfast-editor`, through its public interface.

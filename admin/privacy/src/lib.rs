@@ -1,0 +1,1 @@
+//! Retention, legal holds, erasure requests and certificates of Holdfast.

@@ -1,0 +1,1 @@
+//! Tests of `holdfast-privacy`, through its public interface.

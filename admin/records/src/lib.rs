@@ -1,0 +1,1 @@
+//! Holdfast's archive format for records, and the converter of Genesys transcripts.

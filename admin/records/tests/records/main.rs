@@ -1,0 +1,1 @@
+//! Tests of `holdfast-records`, through its public interface.

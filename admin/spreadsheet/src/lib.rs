@@ -1,0 +1,1 @@
+//! Reads CSV files as spreadsheet programs save them.

@@ -1,0 +1,1 @@
+//! Tests of `holdfast-spreadsheet`, through its public interface.

@@ -1,0 +1,3 @@
+//! Commands for administrators: first run, credentials, records, erasure and store maintenance.
+
+pub mod secrets;

@@ -1,0 +1,1 @@
+//! The admin API, the audit log, privacy and the records commands.

@@ -1,0 +1,1 @@
+"""Calls every operation under /v1/admin, one module per resource."""
