@@ -84,8 +84,22 @@ fn clusters(long: bool) -> [On; 4] {
     ]
 }
 
+/// Which tests run in addition to those of CI.
+#[derive(Clone, Copy)]
+pub struct Extras {
+    /// The long tests, Cassandra 4.1 and TLS.
+    pub long: bool,
+    /// Other vendors' clients and bots on a cluster whose nodes are killed.
+    pub clients: bool,
+}
+
 /// Runs them; tells of each its minutes.
-pub fn run(filter: &[&str], long: bool, mut spent: impl FnMut(&'static str, Duration)) -> anyhow::Result<()> {
+pub fn run(
+    filter: &[&str],
+    extras: Extras,
+    mut spent: impl FnMut(&'static str, Duration),
+) -> anyhow::Result<()> {
+    let long = extras.long;
     if let Some(points) = named() {
         let mut tests = binary()?.command(filter)?;
         tests.env(VARIABLE, points);
@@ -108,7 +122,7 @@ pub fn run(filter: &[&str], long: bool, mut spent: impl FnMut(&'static str, Dura
             eprintln!("\n!!! SKIPPED: tests {}: {missing} is missing\n", on.name);
             continue;
         }
-        spent(on.name, on.run(&binary, &filter, long).context(on.name)?);
+        spent(on.name, on.run(&binary, &filter, extras).context(on.name)?);
     }
     Ok(())
 }
@@ -132,7 +146,7 @@ fn both<'a>(tests: &[&'a str], filter: &[&'a str]) -> Vec<&'a str> {
 
 impl On {
     #[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
-    fn run(&self, binary: &Binary, filter: &[&str], long: bool) -> anyhow::Result<Duration> {
+    fn run(&self, binary: &Binary, filter: &[&str], extras: Extras) -> anyhow::Result<Duration> {
         let began = std::time::Instant::now();
         eprintln!("--- start the servers: {}", self.name);
         let cluster = Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone())?;
@@ -148,7 +162,7 @@ impl On {
         }
         ran?;
         let is_plain = self.tests.is_empty();
-        if is_plain && long {
+        if is_plain && extras.long {
             // Once is enough, and beside nothing else.
             let mut long = binary.command(filter)?;
             long.envs(cluster.variables()?).args([
@@ -161,7 +175,11 @@ impl On {
         }
         if is_plain && filter.is_empty() {
             self.drills(&cluster)?;
-            self.clients(&cluster)?;
+            if extras.clients {
+                self.clients(&cluster)?;
+            } else {
+                eprintln!("--- clients and bots on a cluster: skipped; enable with --cluster-clients");
+            }
         }
         Ok(began.elapsed())
     }

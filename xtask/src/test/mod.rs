@@ -36,6 +36,10 @@ pub struct Args {
     /// Run only the tests on Cassandra
     #[arg(long, conflicts_with = "skip_cassandra")]
     only_cassandra: bool,
+    /// Also run Genesys clients, bots and edges against a cluster whose nodes are killed (about five minutes);
+    /// implied by --only-cassandra and --long
+    #[arg(long, conflicts_with = "skip_cassandra")]
+    cluster_clients: bool,
     /// Also run the long Cassandra tests (100,000 sessions, 100,000 events, a gigabyte), test Cassandra 4.1 and
     /// TLS, and repeat the single-server tests on three servers
     #[arg(long, conflicts_with = "skip_cassandra")]
@@ -79,7 +83,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if args.skip_cassandra {
         eprintln!("--- on Cassandra: skipped as requested");
     } else {
-        cassandra::run(&filter, args.long, |name, spent| minutes.push((name, spent)))?;
+        let clients = args.cluster_clients || args.only_cassandra || args.long;
+        cassandra::run(&filter, cassandra::Extras { long: args.long, clients }, |name, spent| {
+            minutes.push((name, spent))
+        })?;
     }
     if let Some(simulated) = simulated {
         minutes.push(("rest of model and simulation", simulated.wait()?));
