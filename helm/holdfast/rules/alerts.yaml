@@ -221,6 +221,30 @@ groups:
           summary: The nightly export is overdue.
           description: 'The export of {{ $labels.job }} was last complete {{ $value | humanizeDuration }} ago.'
           runbook_url: docs/runbook/alerts.md#holdfastexportlate
+      - alert: HoldfastErasureStuck
+        # The subquery bridges a failover of the maintenance task.
+        expr: max_over_time((max by (namespace, job) (holdfast_erasures_open))[5m:1m]) > 0
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: An erasure request has been running for a day.
+          description: '{{ $labels.job }} has {{ $value }} unfinished erasure requests.'
+          runbook_url: docs/runbook/alerts.md#holdfasterasurestuck
+      - alert: HoldfastRetentionPaused
+        expr: max by (namespace, job) (holdfast_retention_paused) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Retention is paused after a clock jump.
+          description: '{{ $labels.job }} deletes no expired data until an admin confirms the date.'
+          runbook_url: docs/runbook/alerts.md#holdfastretentionpaused
+      - alert: HoldfastAuditEntriesDropped
+        expr: increase(holdfast_audit_dropped_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The stored audit log has a gap.
+          description: '{{ $labels.instance }} dropped audit entries because its queue was full.'
+          runbook_url: docs/runbook/alerts.md#holdfastauditentriesdropped
       - alert: HoldfastFilesRunOut
         expr: process_open_fds / process_max_fds > 0.8 and on (namespace, job, instance) holdfast_build_info
         for: 10m

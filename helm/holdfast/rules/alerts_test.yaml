@@ -325,6 +325,32 @@ tests:
           - {labels: '{alertname="HoldfastStatisticsBehind", severity="warning", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastSearchBehind", severity="warning", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastExportLate", severity="warning", job="bad"}', value: 1}
+  - name: an erasure is open for a day across a failover, or only for an hour
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x1500}
+      - {series: 'holdfast_erasures_open{instance="1",job="bad"}', values: 1+0x700 0+0x800}
+      - {series: 'holdfast_erasures_open{instance="2",job="bad"}', values: 0+0x702 1+0x800}
+      - {series: 'holdfast_erasures_open{instance="1",job="good"}', values: 0+0x1400 1+0x100}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 1460m
+        exp_samples:
+          - {labels: '{alertname="HoldfastErasureStuck", severity="warning", job="bad"}', value: 1}
+  - name: retention is paused, and audit entries are dropped
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_retention_paused{instance="1",job="bad"}', values: 1+0x60}
+      - {series: 'holdfast_retention_paused{instance="1",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_audit_dropped_total{instance="1",job="bad"}', values: 0+0x25 40+0x35}
+      - {series: 'holdfast_audit_dropped_total{instance="1",job="good"}', values: 0 40+0x60}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HoldfastRetentionPaused", severity="warning", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastAuditEntriesDropped", severity="warning", job="bad"}', value: 1}
   - name: a node that missed a version of the center
     interval: 1m
     input_series:

@@ -111,5 +111,30 @@ pub const BOARD: Board = Board {
                 ),
             ],
         },
+        Row {
+            title: "Erasure, retention and audit",
+            panels: &[
+                lines(
+                    ("Open erasure requests", "none"),
+                    "Requests that are still running, on the node that runs the maintenance task.",
+                    &[("holdfast_erasures_open", "{{instance}}")],
+                ),
+                lines(
+                    ("Erased in the last hour", "none"),
+                    "Conversations, contacts and agents' days that were erased, on request or by retention.",
+                    &[("sum by (kind, why) (increase(holdfast_erased_total[1h]))", "{{kind}}, {{why}}")],
+                ),
+                lines(
+                    ("Retention paused", "none"),
+                    "1 while retention waits for an admin to confirm the date.",
+                    &[("holdfast_retention_paused", "{{instance}}")],
+                ),
+                lines(
+                    ("Dropped audit entries", "none"),
+                    "Entries about access that did not fit into a node's queue in the last hour.",
+                    &[("increase(holdfast_audit_dropped_total[1h])", "{{instance}}")],
+                ),
+            ],
+        },
     ],
 };
