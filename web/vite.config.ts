@@ -3,7 +3,7 @@
  *
  *   public   the customer's page                                   → dist/public
  *   loader   /chat.js, one classic script for other people's sites → dist/public
- *   staff    desk, watch, history, reports, responses, the wall    → dist/staff
+ *   staff    desk, watch, history, reports, responses, admin, wall → dist/staff
  *   docs     the page of the API, on both listeners                → dist/docs
  *   markdown the Markdown parser, loaded on demand by both        → dist/docs
  *
@@ -20,7 +20,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 /** The pages of each part, and how many bytes each may take. */
 const PARTS: Record<string, Budgets> = {
   public: { chat: 45_000 },
-  staff: { desk: 120_000, watch: 120_000, history: 120_000, reports: 60_000, responses: 60_000, wall: 60_000 },
+  staff: { desk: 120_000, watch: 120_000, history: 120_000, reports: 60_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
 
@@ -44,7 +44,7 @@ const later = ({ name, facadeModuleId }: { name: string; facadeModuleId: string 
       ?.split("/src/")[1]
       ?.split("/")
       .filter((folder) => folder !== "i18n") ?? [];
-  return `assets/${[...path.slice(0, -1), name].join("-")}.js`;
+  return `assets/${[...path.slice(-2, -1), name].join("-")}.js`;
 };
 
 const output = {

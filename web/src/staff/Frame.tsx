@@ -5,14 +5,25 @@ import { useEffect } from "preact/hooks";
 import { clockTime } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { base, type ConnectionState } from "../transport/index.ts";
-import { Avatar, Button, ChartIcon, DeskIcon, GaugeIcon, HistoryIcon, type Icon, LogoIcon, SlashIcon } from "../ui/index.tsx";
+import {
+  Avatar,
+  Button,
+  ChartIcon,
+  DeskIcon,
+  GaugeIcon,
+  HistoryIcon,
+  type Icon,
+  LogoIcon,
+  SlashIcon,
+  SlidersIcon,
+} from "../ui/index.tsx";
 import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
 import type { StaffSocket } from "./socket.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";
 
-export type StaffPage = "" | "watch" | "history" | "reports" | "responses";
+export type StaffPage = "" | "watch" | "history" | "reports" | "responses" | "admin";
 
 const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; isShown?: () => boolean }[] = [
   { page: "", icon: DeskIcon, word: "page.desk" },
@@ -20,6 +31,7 @@ const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; 
   { page: "history", icon: HistoryIcon, word: "page.history" },
   { page: "reports", icon: ChartIcon, word: "page.reports" },
   { page: "responses", icon: SlashIcon, word: "page.responses", isShown: () => isSupervisor.value || isAdmin.value },
+  { page: "admin", icon: SlidersIcon, word: "page.admin", isShown: () => isAdmin.value },
 ];
 
 /** Where a staff page is, whatever path a proxy puts before it. */

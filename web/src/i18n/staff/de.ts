@@ -62,6 +62,7 @@ const de: StaffTexts = {
   "page.responses": "Texte",
   "page.history": "Verlauf",
   "page.reports": "Berichte",
+  "page.admin": "Admin",
   "self.menu": "{name}: abmelden",
   "self.signOut": "Abmelden",
   "status.keys": "Tasten:",

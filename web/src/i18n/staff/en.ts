@@ -60,6 +60,7 @@ const en = {
   "page.responses": "Responses",
   "page.history": "History",
   "page.reports": "Reports",
+  "page.admin": "Admin",
   "self.menu": "{name}: sign out",
   "self.signOut": "Sign out",
   "status.keys": "Shortcuts:",

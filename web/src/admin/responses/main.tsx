@@ -1,11 +1,11 @@
 /** The page begins here. */
 
 import { render } from "preact";
-import { setLanguage } from "../i18n/index.ts";
-import { STAFF_LANGUAGES } from "../i18n/staff.ts";
+import { setLanguage } from "../../i18n/index.ts";
+import { STAFF_LANGUAGES } from "../../i18n/staff.ts";
 import { Responses } from "./Responses.tsx";
 
-import "../ui/index.tsx";
+import "../../ui/index.tsx";
 
 const page = document.getElementById("page");
 

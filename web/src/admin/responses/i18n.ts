@@ -1,6 +1,6 @@
 /** Translations of the standard responses page. */
 
-import { createTranslator, type Texts } from "../i18n/translate.ts";
+import { createTranslator, type Texts } from "../../i18n/translate.ts";
 import en from "./i18n/en.ts";
 
 export type ResponsesTexts = Texts<typeof en>;

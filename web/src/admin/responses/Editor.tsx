@@ -1,13 +1,13 @@
 /** One response as a form: saved, discarded or deleted. Whatever is refused, what was typed stays. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import type { Wording } from "../api/index.ts";
-import { quoteNames } from "../i18n/names.ts";
-import { staffErrorText } from "../i18n/staff/errors.ts";
-import { choices } from "../staff/choices.ts";
-import { isAdmin } from "../staff/me.ts";
-import { Problem } from "../transport/index.ts";
-import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../ui/index.tsx";
+import type { Wording } from "../../api/index.ts";
+import { quoteNames } from "../../i18n/names.ts";
+import { staffErrorText } from "../../i18n/staff/errors.ts";
+import { choices } from "../../staff/choices.ts";
+import { isAdmin } from "../../staff/me.ts";
+import { Problem } from "../../transport/index.ts";
+import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../../ui/index.tsx";
 import { Fields } from "./Fields.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { type Draft, type Library, NEW } from "./library.ts";

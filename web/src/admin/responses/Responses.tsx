@@ -2,12 +2,12 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import type { ResponseEntry } from "../api/index.ts";
-import { fold } from "../i18n/fold.ts";
-import { learnChoices } from "../staff/choices.ts";
-import { Frame, type Me, me, SignIn, StaffSocket } from "../staff/index.ts";
-import { Store } from "../transport/index.ts";
-import { Button, PlusIcon } from "../ui/index.tsx";
+import type { ResponseEntry } from "../../api/index.ts";
+import { fold } from "../../i18n/fold.ts";
+import { learnChoices } from "../../staff/choices.ts";
+import { Frame, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
+import { Store } from "../../transport/index.ts";
+import { Button, PlusIcon } from "../../ui/index.tsx";
 import { Editor, reason } from "./Editor.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { Library, NEW } from "./library.ts";

@@ -1,10 +1,10 @@
 /** The fields of a response: its texts by language, shortcut, category and units. They keep nothing. */
 
-import type { Wording } from "../api/index.ts";
-import { languageName } from "../i18n/index.ts";
-import { choices } from "../staff/choices.ts";
-import { isAdmin } from "../staff/me.ts";
-import { Field } from "../ui/index.tsx";
+import type { Wording } from "../../api/index.ts";
+import { languageName } from "../../i18n/index.ts";
+import { choices } from "../../staff/choices.ts";
+import { isAdmin } from "../../staff/me.ts";
+import { Field } from "../../ui/index.tsx";
 import { tResponses as t } from "./i18n.ts";
 
 /** Those in which the widget speaks; a file may name any other. */

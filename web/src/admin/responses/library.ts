@@ -1,9 +1,9 @@
 /** The standard responses as the server has them, and what was typed and is not saved. Never writes over a change that its reader has not seen. */
 
 import { signal } from "@preact/signals";
-import type { ResponseEntries, ResponseEntry, Wording } from "../api/index.ts";
-import { callStaff } from "../staff/index.ts";
-import { backoff, Problem, Store, wait } from "../transport/index.ts";
+import type { ResponseEntries, ResponseEntry, Wording } from "../../api/index.ts";
+import { callStaff } from "../../staff/index.ts";
+import { backoff, Problem, Store, wait } from "../../transport/index.ts";
 
 export interface Draft {
   name: string;

@@ -1,0 +1,26 @@
+/** Navigation within the console. The address holds the whole location, so every view can be bookmarked. */
+
+import type { JSX } from "preact";
+import { type Asked, ask, asked } from "../../staff/address.ts";
+
+/** Opens a view such as `{ page: "audit", object }`, and drops the parameters of the current one. */
+export function go(to: Asked): void {
+  const cleared = Object.fromEntries(Object.keys(asked.peek()).map((key) => [key, ""]));
+  ask({ ...cleared, ...to }, { step: true });
+}
+
+export function Link({ to, children, ...rest }: { to: Asked } & Omit<JSX.IntrinsicElements["a"], "href">) {
+  return (
+    <a
+      {...(rest as object)}
+      href={`?${new URLSearchParams(to)}`}
+      onClick={(click) => {
+        if (click.ctrlKey || click.metaKey || click.shiftKey) return;
+        click.preventDefault();
+        go(to);
+      }}
+    >
+      {children}
+    </a>
+  );
+}
