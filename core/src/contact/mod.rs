@@ -34,8 +34,8 @@ pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
 pub use policy::{Policy, search_identifiers};
 pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};
 pub use request::{
-    Change, ChangeRequest, ContactError, ContactRequest, ContactTags, Conversation, Edit, Identification,
-    Identify, NewItem, Outcome, Written,
+    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
+    Conversation, Edit, Identification, Identify, NewItem, Outcome, Written,
 };
 pub use view::Contact;
 

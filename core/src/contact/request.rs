@@ -195,6 +195,31 @@ impl Written {
     }
 }
 
+/// Asks the directory to erase a contact and all contacts that are merged with it.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct ContactErasure {
+    #[peer(1)]
+    pub contact: ContactId,
+    /// The held conversations, which keep their link. Any other remaining one becomes its own contact.
+    #[peer(2)]
+    pub keep: Vec<SessionId>,
+    /// For retention: nothing is erased if a member has a conversation, or has changed at or after this time.
+    #[peer(3)]
+    pub unused_since: Option<Time>,
+}
+
+/// The result of a [`ContactErasure`]. A retry counts only the notes and items that were left.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct ContactErased {
+    /// The profiles that are now empty; none if the contact has no profile or is still in use.
+    #[peer(1)]
+    pub profiles: Vec<ContactId>,
+    #[peer(2)]
+    pub notes: u64,
+    #[peer(3)]
+    pub items: u64,
+}
+
 /// Why the directory rejected a request. Nothing was changed.
 #[rustfmt::skip]
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error, Row)]

@@ -6,6 +6,7 @@ pub mod changes;
 pub mod codec;
 pub mod contacts;
 pub mod contract;
+pub mod erasure;
 pub mod journal;
 pub mod reading;
 pub mod rows;

@@ -1,0 +1,88 @@
+//! The operations of erasure, and what they need from the rest of the node. The caller decides what is erased
+//! and checks legal holds. Every operation is idempotent: after an error, call it again.
+
+use crate::codec::Row;
+use crate::contact::{ContactErased, ContactErasure};
+use crate::session::Head;
+use crate::shard::api::contacts::DirectoryError;
+use crate::shard::api::{RequestError, Wait};
+use crate::store::erasure::Marker;
+use crate::store::rows::{ReadError, Table};
+use crate::types::{ContactId, JournalId, SessionId};
+
+/// The state of a conversation after [`Eraser::stop`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stopped {
+    /// Its record is stored, and can be aggregated.
+    Archived,
+    /// It cannot be replayed, so it has no record and no statistics. It can be erased.
+    Quarantined,
+    /// It has no events; an interrupted import may have left other rows. It can be erased.
+    Empty,
+    /// It has a marker. Its erasure may be unfinished.
+    Erased,
+}
+
+/// The result of [`Eraser::purge_search`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct SearchPurged {
+    /// The nodes whose index holds no erased text any more, or that have no index.
+    #[peer(1)]
+    pub purged: Vec<String>,
+    /// The nodes that are up but did not finish in time. They continue by themselves.
+    #[peer(2)]
+    pub pending: Vec<String>,
+}
+
+/// Erases conversations, agents' days and contacts. It may be used on any node.
+pub trait Eraser: Send + Sync + 'static {
+    /// Ends an open conversation at once, and waits until it is archived.
+    fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>>;
+
+    /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
+    /// `Refusal::SessionOpen` for a conversation that must be stopped first, and for an agent's current or newest
+    /// archived day.
+    fn erase(&self, journal: JournalId) -> Wait<Result<Marker, RequestError>>;
+
+    /// Like [`Self::erase`], for a marker from another store. The marker and the stub are used unless this store
+    /// has its own record or marker.
+    fn import_marker(
+        &self,
+        journal: JournalId,
+        marker: Marker,
+        stub: Option<Head>,
+    ) -> Wait<Result<Marker, RequestError>>;
+
+    /// Erases a contact and all contacts that are merged with it, but none of their conversations.
+    fn erase_contact(&self, request: ContactErasure) -> Wait<Result<ContactErased, DirectoryError>>;
+
+    /// The tables in which an erased journal has rows that it should not have, or lacks its marker or stub.
+    /// [`Self::erase`] repairs them.
+    fn remnants(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>>;
+
+    /// Whether an erased contact has rows other than its empty profiles and the history of the conversations
+    /// in `keep`. [`Self::erase_contact`] deletes them.
+    fn has_contact_remnants(&self, contact: ContactId, keep: Vec<SessionId>)
+    -> Wait<Result<bool, ReadError>>;
+
+    /// Has the search indexer of every reachable node process all erasures so far and rewrite its segments.
+    fn purge_search(&self) -> Wait<SearchPurged>;
+}
+
+/// Tells whether a legal hold covers a conversation.
+pub trait Holds: Send + Sync + 'static {
+    /// Reads the current holds. After an error, the caller must delete nothing.
+    fn is_held(&self, session: SessionId) -> Wait<Result<bool, ReadError>>;
+}
+
+/// A node's access to the file store, for the owners of erased conversations.
+pub trait FileDeleter: Send + Sync + 'static {
+    /// Deletes the copy with this key, and returns whether it is known to be gone.
+    fn delete(&self, session: SessionId, key: u128) -> Wait<bool>;
+}
+
+/// A node's search index.
+pub trait IndexPurger: Send + Sync + 'static {
+    /// Completes when the index's files hold no text that was erased before the call.
+    fn purge(&self) -> Wait<()>;
+}
