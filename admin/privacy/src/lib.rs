@@ -1,1 +1,3 @@
 //! Retention, legal holds, erasure requests and certificates of Holdfast.
+
+pub mod api;
