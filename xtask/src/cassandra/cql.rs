@@ -12,7 +12,7 @@ use anyhow::{Context as _, bail, ensure};
 /// Longest wait for a connection and for each answer; a write that a server gives up takes two seconds.
 const PATIENCE: Duration = Duration::from_secs(10);
 /// Longest answer, bytes.
-const LONGEST: usize = 1 << 20;
+const LONGEST: usize = 64 << 20;
 
 /// How many replicas have to answer.
 #[derive(Debug, Clone, Copy)]

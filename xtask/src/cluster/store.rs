@@ -83,6 +83,13 @@ impl Store {
         Client::connect(address, ConnectOptions::default())
     }
 
+    /// The names of the tables in its keyspace.
+    pub fn tables(&self) -> anyhow::Result<Vec<String>> {
+        let list =
+            format!("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '{}'", self.keyspace);
+        Ok(self.connect()?.run(&list, Consistency::One)?.concat())
+    }
+
     /// The whole name of a table.
     pub fn table(&self, name: &str) -> String {
         format!("{}.{name}", self.keyspace)

@@ -4,6 +4,7 @@
 mod address;
 mod channels;
 mod cut;
+mod erasure;
 mod growth;
 pub mod nemesis;
 pub mod observe;
@@ -44,6 +45,8 @@ enum What {
     Channels(channels::Args),
     /// Verify reports, exports and search after conversations during which nodes were killed
     Reports(reports::Args),
+    /// Erase a contact while nodes are killed, then search every store, index and export for its data
+    Erasure(erasure::Args),
     /// Run `holdfast drill` as an operator would
     Shipped(crate::test::drill::Args),
 }
@@ -121,6 +124,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Takeover(args) => takeover(args)?,
         What::Channels(args) => channels::run(args)?,
         What::Reports(args) => reports::run(args)?,
+        What::Erasure(args) => erasure::run(args)?,
         What::Shipped(args) => return crate::test::drill::run(args),
     };
     if report.is_missed() {

@@ -27,17 +27,33 @@ impl Staff {
 
     /// The status and body of the first response that is not a temporary error.
     pub fn request(&self, path: &str, body: Option<&Value>) -> anyhow::Result<(u16, Value)> {
-        let answer = self.send(path, ("authorization", &format!("Bearer {}", self.key)), body)?;
+        let answer = self.send(path, ("authorization", &self.bearer()), body)?;
         Ok((answer.status, serde_json::from_str(&answer.body).unwrap_or_default()))
     }
 
     /// The same with this header in place of the key, and with the body as text.
     pub fn send(&self, path: &str, header: (&str, &str), body: Option<&Value>) -> anyhow::Result<Answer> {
         let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(Value::to_string));
+        self.call(method, path, &[header], body.as_deref())
+    }
+
+    /// The value of the `Authorization` header.
+    pub fn bearer(&self) -> String {
+        format!("Bearer {}", self.key)
+    }
+
+    /// Any request, with these headers only.
+    pub fn call(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: Option<&str>,
+    ) -> anyhow::Result<Answer> {
         let began = now();
         loop {
             let node = self.nodes[self.next.fetch_add(1, Ordering::Relaxed) % self.nodes.len()];
-            let ask = |mut client: Client| client.ask_with(method, path, (&[header], body.as_deref()));
+            let ask = |mut client: Client| client.ask_with(method, path, (headers, body));
             let failure = match Client::connect(node).and_then(ask) {
                 Ok(answer) if answer.status < 500 && answer.status != 429 => return Ok(answer),
                 Ok(answer) => answer.body,

@@ -3,9 +3,9 @@
 
 mod figures;
 mod search;
-mod traffic;
+pub(super) mod traffic;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::Context as _;
@@ -67,17 +67,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         if args.embedded { (Store::embedded(), None) } else { stage::store(1, length)? };
     let file = home.join("center.toml");
     let key = write_center(&binary, &file)?;
-    let guard = if args.embedded {
-        let mut plan = stage::draw(home.join("cluster"), (binary, store), 1)?;
-        plan.center = std::path::absolute(&file)?;
-        plan.keep()?;
-        let guard = Guard(Cluster::of(plan, true));
-        restart(&guard.0, 1)?;
-        guard
-    } else {
-        store.prepare(&binary, true)?;
-        stage::settle(stage::draw(home.join("cluster"), (binary, store), NODES)?, &file)?.0
-    };
+    let guard = start(&home, (binary, store), &file)?;
     let cluster = &guard.0;
 
     let mut report = Report::new("reports");
@@ -96,8 +86,22 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
+/// Starts three nodes on Cassandra, or one on the embedded store, with the configuration in `file`.
+pub(super) fn start(home: &Path, (binary, store): (PathBuf, Store), file: &Path) -> anyhow::Result<Guard> {
+    if store != Store::embedded() {
+        store.prepare(&binary, true)?;
+        return Ok(stage::settle(stage::draw(home.join("cluster"), (binary, store), NODES)?, file)?.0);
+    }
+    let mut plan = stage::draw(home.join("cluster"), (binary, store), 1)?;
+    plan.center = std::path::absolute(file)?;
+    plan.keep()?;
+    let guard = Guard(Cluster::of(plan, true));
+    restart(&guard.0, 1)?;
+    Ok(guard)
+}
+
 /// Returns the API key, which is a supervisor's and an admin's.
-fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String> {
+pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String> {
     let ((key, key_hash), password_hash) = (key::generate(binary)?, center::hash(binary)?);
     let center = format!(
         "[unit.drill]\ntitle = \"Drill\"\n\n\
@@ -136,7 +140,7 @@ fn kill_nodes(cluster: &Cluster, key: &str, traffic: &Traffic, report: &mut Repo
     Ok(())
 }
 
-fn maintenance_node(cluster: &Cluster, key: &str) -> anyhow::Result<u8> {
+pub(super) fn maintenance_node(cluster: &Cluster, key: &str) -> anyhow::Result<u8> {
     let [first, _, ..] = &cluster.plan.nodes[..] else { return Ok(1) };
     // The shard may be moving to the node that was restarted last.
     for _ in 0..100 {
@@ -149,7 +153,7 @@ fn maintenance_node(cluster: &Cluster, key: &str) -> anyhow::Result<u8> {
 }
 
 /// Starts a node, and waits until all shards are served.
-fn restart(cluster: &Cluster, number: u8) -> anyhow::Result<()> {
+pub(super) fn restart(cluster: &Cluster, number: u8) -> anyhow::Result<()> {
     if cluster.plan.nodes.len() == 1 {
         cluster.start_founder(number)?;
         return ready::first(cluster, number).map(drop);
@@ -159,7 +163,7 @@ fn restart(cluster: &Cluster, number: u8) -> anyhow::Result<()> {
 }
 
 /// Adds a figure that must be zero, and prints its first few items.
-fn expect_none(report: &mut Report, name: &str, found: &[String]) {
+pub(super) fn expect_none(report: &mut Report, name: &str, found: &[String]) {
     if !found.is_empty() {
         report.note(format!("{name}: {}", found[..found.len().min(8)].join("; ")));
     }

@@ -179,7 +179,7 @@ impl<'a> Lane<'a> {
             self.count(&["abandoned"]);
             return act(&customer, "close", json!({"id": "close"})).map(drop);
         }
-        self.accept(session)?;
+        accept(&self.agent, session)?;
         self.count(&["answered", "handled"]);
         for turn in 0..=number % 3 {
             act(&self.agent, "messages", json!({"id": format!("a{turn}"), "text": "Let me check."}))?;
@@ -203,32 +203,30 @@ impl<'a> Lane<'a> {
         act(&customer, "close", json!({"id": "close"}))?;
         act(&self.agent, "conclude", json!({"id": "conclude", "disposition": "solved"})).map(drop)
     }
+}
 
-    /// Accepts the session's offer, or a later one if it has expired.
-    fn accept(&self, session: &str) -> anyhow::Result<()> {
-        let (began, mut seq) = (now(), Value::from(0));
-        loop {
-            ensure!(began.elapsed() < OFFER_WITHIN, "{session} was not offered within {OFFER_WITHIN:?}");
-            let status = self.agent.get(&format!("/v1/agents/me/events?from={seq}&wait=2"))?;
-            seq = status["seq"].clone();
-            let Some(offer) = items(&status["offers"]).iter().find(|offer| offer["session"] == session)
-            else {
-                continue;
-            };
-            let reservation = text(&offer["reservation"]);
-            let body = json!({"id": reservation, "session": session});
-            let (status, body) =
-                self.agent.request(&format!("/v1/offers/{reservation}/accept"), Some(&body))?;
-            if status < 300 {
-                return Ok(());
-            }
-            ensure!(body["code"] == "offer_over", "cannot accept {session}: {status} {body}");
+/// Accepts the session's offer, or a later one if it has expired.
+pub fn accept(agent: &Staff, session: &str) -> anyhow::Result<()> {
+    let (began, mut seq) = (now(), Value::from(0));
+    loop {
+        ensure!(began.elapsed() < OFFER_WITHIN, "{session} was not offered within {OFFER_WITHIN:?}");
+        let status = agent.get(&format!("/v1/agents/me/events?from={seq}&wait=2"))?;
+        seq = status["seq"].clone();
+        let Some(offer) = items(&status["offers"]).iter().find(|offer| offer["session"] == session) else {
+            continue;
+        };
+        let reservation = text(&offer["reservation"]);
+        let body = json!({"id": reservation, "session": session});
+        let (status, body) = agent.request(&format!("/v1/offers/{reservation}/accept"), Some(&body))?;
+        if status < 300 {
+            return Ok(());
         }
+        ensure!(body["code"] == "offer_over", "cannot accept {session}: {status} {body}");
     }
 }
 
 /// A POST with an idempotency key that is derived from `number`.
-fn without_token(nodes: &[SocketAddr], path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
+pub fn without_token(nodes: &[SocketAddr], path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
     let key = format!("reports-drill-{number:016}");
     let answer =
         Staff::new(nodes.to_vec(), String::new()).send(path, ("idempotency-key", &key), Some(body))?;

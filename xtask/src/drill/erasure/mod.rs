@@ -1,0 +1,206 @@
+//! `cargo xtask drill erasure`: a contact is erased while nodes are killed. Every place that held the contact's
+//! canaries before must then be free of them, and nothing else may have changed.
+
+mod people;
+mod places;
+mod request;
+
+use std::path::Path;
+use std::process::Command;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use serde_json::{Value, json};
+
+use super::channels::staff::Staff;
+use super::channels::text;
+use super::reports::{expect_none, restart, start, write_center};
+use super::{folder, stage};
+use crate::bench::machine::{now, pause};
+use crate::bench::report::Report;
+use crate::cluster::Program;
+use crate::cluster::store::Store;
+use crate::cluster::whole::Cluster;
+use people::{BYSTANDER, HELD, People, VICTIM};
+
+/// The longest wait for reports, search or the erasure.
+const PATIENCE: Duration = Duration::from_secs(300);
+/// The metrics that ending an open conversation does not change.
+const METRICS: [&str; 4] = ["started", "answered", "customer_messages", "agent_messages"];
+
+/// Nodes die while a contact is erased.
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "The node logs and exports are in target/drill/erasure. To use an existing Cassandra, set
+HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a canary remains, or if other data or a total has changed.
+
+Examples:
+  cargo xtask drill erasure
+  cargo xtask drill erasure --embedded --conversations 300 --debug"
+)]
+pub struct Args {
+    /// Number of the contact's conversations; other customers have a quarter as many
+    #[arg(long, default_value_t = 1_000, value_name = "N", value_parser = clap::value_parser!(u32).range(200..=4_000))]
+    conversations: u32,
+    /// Use one node with the embedded store instead of three with Cassandra
+    #[arg(long)]
+    embedded: bool,
+    #[command(flatten)]
+    program: Program,
+}
+
+/// The running cluster, and an admin's access to it.
+struct Drill<'a> {
+    cluster: &'a Cluster,
+    home: &'a Path,
+    key: &'a str,
+    admin: Staff,
+}
+
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    let (began, binary, home) = (now(), args.program.get()?, folder().join("erasure"));
+    std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
+    let (store, _cassandra) =
+        if args.embedded { (Store::embedded(), None) } else { stage::store(1, PATIENCE)? };
+    let file = home.join("center.toml");
+    let key = write_center(&binary, &file)?;
+    std::fs::write(&file, std::fs::read_to_string(&file)? + people::CONFIGURATION)?;
+    let guard = start(&home, (binary, store), &file)?;
+    let cluster = &guard.0;
+    let admin = Staff::new(cluster.plan.nodes.iter().map(|node| node.staff()).collect(), key.clone());
+    let drill = Drill { cluster, home: &home, key: &key, admin };
+
+    let mut report = Report::new("erasure");
+    let people = People::converse(&drill, args.conversations)?;
+    drill.wait_for_search(&people)?;
+    eprintln!("--- find the canaries before the erasure");
+    let absent: Vec<_> =
+        places::scan(&drill, &VICTIM)?.into_iter().filter(|place| place.is_expected_but_absent()).collect();
+    expect_none(&mut report, "places without a canary before the erasure", &places::names(&absent));
+
+    let hold = drill.change("/v1/admin/holds", &json!({"session": people.held, "reference": "case-1"}))?;
+    let erasure = request::erase(&drill, &people, &mut report)?;
+    request::verify_certificate(&drill, &erasure, &mut report)?;
+    drill.check_others(&people, &mut report)?;
+    drill.check_gone("the contact's canaries", &VICTIM, &mut report)?;
+    let held = drill.admin.get(&format!("/v1/records/{}", people.held))?;
+    ensure!(held.to_string().contains(HELD), "the held conversation has lost its text: {held}");
+
+    eprintln!("--- release the hold");
+    request::release(&drill, text(&hold["hold"]["id"]), &erasure)?;
+    request::verify_certificate(&drill, &erasure, &mut report)?;
+    drill.check_gone("the released conversation's canary", &[HELD], &mut report)?;
+    report.headline("duration", began.elapsed().as_secs_f64(), "s");
+    report.finish(&folder(), false)?;
+    Ok(report)
+}
+
+/// Polls until `check` returns no complaint, and fails with the last one.
+fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String>>) -> anyhow::Result<()> {
+    let began = now();
+    while let Some(complaint) = check()? {
+        ensure!(began.elapsed() < PATIENCE, "after {PATIENCE:?}: {complaint}");
+        pause(Duration::from_millis(250));
+    }
+    Ok(())
+}
+
+impl Drill<'_> {
+    /// A POST that is retried with one idempotency key.
+    fn change(&self, path: &str, body: &Value) -> anyhow::Result<Value> {
+        let (bearer, key) =
+            (format!("Bearer {}", self.key), format!("erasure-drill{}", path.replace('/', "-")));
+        let headers = [("authorization", bearer.as_str()), ("idempotency-key", key.as_str())];
+        let answer = self.admin.call("POST", path, &headers, Some(&body.to_string()))?;
+        ensure!(answer.status < 300, "POST {path}: {} {}", answer.status, answer.body);
+        Ok(serde_json::from_str(&answer.body)?)
+    }
+
+    /// Runs the program against the first node, and returns its output.
+    fn command(&self, arguments: &[&str]) -> anyhow::Result<String> {
+        let plan = &self.cluster.plan;
+        let mut command = Command::new(&plan.binary);
+        command.args(arguments).current_dir(self.home).env("HOLDFAST_KEY", self.key);
+        let output = command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.nodes[0].ops())).output()?;
+        let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        ensure!(output.status.success(), "holdfast {} failed: {printed}", arguments.join(" "));
+        Ok(printed)
+    }
+
+    fn totals(&self, [from, to]: &[String; 2]) -> anyhow::Result<[Value; METRICS.len()]> {
+        let report = self.admin.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=service"))?;
+        Ok(METRICS.map(|metric| report["total"]["metrics"][metric].clone()))
+    }
+
+    /// The report's totals once they equal the drill's own counts.
+    fn wait_for_totals(&self, people: &People) -> anyhow::Result<[Value; METRICS.len()]> {
+        let all = people.count();
+        let expected = [all, people.answered, all, people.answered].map(Value::from);
+        wait_until(|| {
+            let totals = self.totals(&people.days)?;
+            Ok((totals != expected).then(|| format!("{METRICS:?} are {totals:?} instead of {expected:?}")))
+        })?;
+        Ok(expected)
+    }
+
+    fn wait_for_search(&self, people: &People) -> anyhow::Result<()> {
+        eprintln!("--- wait for the search indexes");
+        wait_until(|| {
+            let hits = places::search_hits(self, VICTIM[0])?;
+            let is_indexed = hits.iter().all(|hits| *hits >= u64::from(people.closed));
+            Ok((!is_indexed).then(|| format!("the nodes find {hits:?} of {} conversations", people.closed)))
+        })
+    }
+
+    /// Checks the erased conversations' responses, other customers' conversations, and the reports.
+    fn check_others(&self, people: &People, report: &mut Report) -> anyhow::Result<()> {
+        eprintln!("--- read every conversation, and compare the reports");
+        let mut wrong = Vec::new();
+        for (sessions, expected) in [(&people.victim, 410), (&people.bystanders, 200)] {
+            for session in sessions {
+                let (status, body) = self.admin.request(&format!("/v1/records/{session}"), None)?;
+                if status != expected || (status == 200 && !body.to_string().contains(BYSTANDER)) {
+                    wrong.push(format!(
+                        "{session} has status {status} instead of {expected}, or lacks its text"
+                    ));
+                }
+            }
+        }
+        expect_none(report, "conversations in the wrong state", &wrong);
+        let totals = self.wait_for_totals(people)?;
+        let [from, to] = &people.days;
+        let check = self.command(&["statistics", "check", "--from", from, "--to", to]).err();
+        expect_none(report, "holdfast statistics check", check.map(|error| format!("{error:#}")).as_slice());
+        self.command(&["statistics", "rebuild", "--from", from, "--to", to])?;
+        let after = self.totals(&people.days)?;
+        let changed = (after != totals).then(|| format!("{METRICS:?} went from {totals:?} to {after:?}"));
+        expect_none(report, "report totals after a rebuild", changed.as_slice());
+        Ok(())
+    }
+
+    /// Scans every place. The embedded store is compacted first, so that its files hold the live rows only.
+    fn check_gone(&self, name: &str, canaries: &[&str], report: &mut Report) -> anyhow::Result<()> {
+        eprintln!("--- scan for {name}");
+        if self.cluster.plan.store == Store::embedded() {
+            let node = self.cluster.node(1)?;
+            node.end()?;
+            self.command(&[
+                "store",
+                "compact",
+                "--data",
+                &std::path::absolute(node.data())?.to_string_lossy(),
+            ])?;
+            restart(self.cluster, 1)?;
+        }
+        let scanned = places::scan(self, canaries)?;
+        report.note(format!("{name}: scanned {} places", scanned.len()));
+        let found: Vec<_> = scanned.into_iter().filter(|place| place.hits > 0).collect();
+        expect_none(report, &format!("places with {name}"), &places::names(&found));
+        expect_none(
+            report,
+            &format!("index segments that may keep {name}"),
+            &places::unpurged_segments(self)?,
+        );
+        Ok(())
+    }
+}

@@ -1,0 +1,212 @@
+//! The conversations of the contact who is erased, with a canary in every field, and those of other customers.
+
+use std::net::SocketAddr;
+
+use anyhow::{Context as _, ensure};
+use serde_json::{Value, json};
+
+use super::{Drill, wait_until};
+use crate::drill::channels::staff::Staff;
+use crate::drill::channels::{items, text};
+use crate::drill::reports::traffic::{accept, without_token};
+use crate::load::center::PASSWORD;
+
+/// The canaries of the erased contact: a word in every text, and the digits of a phone number.
+pub const VICTIM: [&str; 2] = ["qzvictim", "309018207"];
+/// The canary of the conversation on hold.
+pub const HELD: &str = "qzonhold";
+/// The word in other customers' conversations.
+pub const BYSTANDER: &str = "qzbystander";
+
+/// An asynchronous service for the parked conversation, and one without agents for the queued one.
+pub const CONFIGURATION: &str = "\n[service.parked]\nunit = \"drill\"\nqueue = \"lane-1\"\nasync = true\n\n\
+                                 [service.queued]\nunit = \"drill\"\nqueue = \"unstaffed\"\nasync = true\n";
+
+/// The conversations that run at once. Each has its own service and agent.
+const LANES: u32 = 4;
+
+pub struct People {
+    pub contact: String,
+    /// The contact's conversations, except the held one.
+    pub victim: Vec<String>,
+    pub held: String,
+    pub bystanders: Vec<String>,
+    /// How many of `victim` have ended.
+    pub closed: u32,
+    pub answered: u32,
+    /// The first and last UTC date of the conversations.
+    pub days: [String; 2],
+}
+
+impl People {
+    pub fn count(&self) -> u32 {
+        (self.victim.len() + self.bystanders.len() + 1) as u32
+    }
+
+    /// Runs `closed` complete conversations of the contact, and leaves one each queued, parked and assigned.
+    pub fn converse(drill: &Drill<'_>, closed: u32) -> anyhow::Result<Self> {
+        let total = closed + closed / 4;
+        eprintln!("--- hold {total} conversations");
+        let lanes: Vec<_> = (1..=LANES).map(|lane| Lane::sign_in(drill, lane)).collect::<Result<_, _>>()?;
+        let first_day = lanes[0].ready()?;
+        let mut all = std::thread::scope(|scope| {
+            let threads: Vec<_> =
+                lanes.iter().map(|lane| scope.spawn(move || lane.run(closed, total))).collect();
+            let join = |thread: std::thread::ScopedJoinHandle<'_, _>| {
+                thread.join().ok().context("a lane panicked")?
+            };
+            threads.into_iter().map(join).collect::<anyhow::Result<Vec<Vec<_>>>>()
+        })?
+        .concat();
+        all.sort();
+        let mut victim: Vec<String> = all.into_iter().map(|(_, session)| session).collect();
+        let bystanders = victim.split_off(closed as usize);
+
+        let lane = &lanes[0];
+        // The held conversation names no identifier, so it may stay without keeping the other canaries.
+        let held = lane.complete(total, HELD, &json!({}))?;
+        let (email, word) = (identifiers(0), VICTIM[0]);
+        victim.push(lane.create(total + 1, ("queued", word), &email)?.0);
+        let parked = lane.answer(total + 2, ("parked", word), &email)?.0;
+        let seq = lane.agent.get(&format!("/v1/sessions/{parked}"))?["seq"].clone();
+        act(&lane.agent, &parked, "park", &json!({"id": "park", "after": seq, "note": word}))?;
+        victim.push(parked);
+        victim.push(lane.answer(total + 3, (&lane.name, word), &email)?.0);
+
+        let contact = describe_contact(&drill.admin, &held)?;
+        let paused = lane.agent.post("/v1/agents/me/state", &json!({"id": "done", "state": "not_ready"}))?;
+        let days = [first_day, date(&paused)?];
+        Ok(Self { contact, victim, held, bystanders, closed, answered: total + 3, days })
+    }
+}
+
+/// The contact uses an email address and a phone number in turn, so that two contacts result.
+fn identifiers(number: u32) -> Value {
+    let [word, digits] = VICTIM;
+    let name = format!("Vera {word}");
+    if number % 5 == 1 {
+        json!({"phone": format!("+49{digits}"), "name": name})
+    } else {
+        json!({"email": format!("{word}@example.com"), "name": name, "street": format!("{word} Road")})
+    }
+}
+
+/// Merges the two contacts, adds a note, an item and the held conversation, and returns the contact's id.
+fn describe_contact(admin: &Staff, held: &str) -> anyhow::Result<String> {
+    let [word, digits] = VICTIM;
+    let find = |query: String| -> anyhow::Result<String> {
+        let found = admin.get(&format!("/v1/contacts?{query}"))?;
+        let [contact] = items(&found["contacts"]) else { anyhow::bail!("{query} finds {found}") };
+        Ok(text(&contact["contact_id"]).to_owned())
+    };
+    let (contact, other) =
+        (find(format!("email={word}@example.com"))?, find(format!("phone=%2B49{digits}"))?);
+    admin.post(&format!("/v1/contacts/{other}/notes"), &json!({"id": "note", "text": word}))?;
+    admin.post(&format!("/v1/contacts/{contact}/merge"), &json!({"id": "merge", "from": other}))?;
+    admin.post(&format!("/v1/contacts/{contact}/notes"), &json!({"id": "second-note", "text": word}))?;
+    let identifiers = json!([{"kind": "email", "value": format!("{word}@example.com")}]);
+    let item = json!({"id": "call", "kind": "call", "identifiers": identifiers, "title": word, "text": word});
+    admin.post("/v1/contacts/items", &item)?;
+    wait_until(|| {
+        let link = json!({"id": "link", "contact_id": contact});
+        let (status, body) = admin.request(&format!("/v1/sessions/{held}/identify"), Some(&link))?;
+        Ok((status >= 300).then(|| format!("cannot link the held conversation: {status} {body}")))
+    })?;
+    Ok(contact)
+}
+
+fn date(acknowledgement: &Value) -> anyhow::Result<String> {
+    Ok(text(&acknowledgement["at"]).get(..10).context("the response has no time")?.to_owned())
+}
+
+fn act(who: &Staff, session: &str, name: &str, body: &Value) -> anyhow::Result<Value> {
+    who.post(&format!("/v1/sessions/{session}/{name}"), body)
+}
+
+struct Lane {
+    number: u32,
+    /// The name of its service.
+    name: String,
+    public: Vec<SocketAddr>,
+    agent: Staff,
+}
+
+impl Lane {
+    fn sign_in(drill: &Drill<'_>, number: u32) -> anyhow::Result<Self> {
+        let (public, staff): (Vec<_>, Vec<_>) =
+            drill.cluster.plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
+        let body = json!({"agent": format!("agent-{number}"), "password": PASSWORD, "device": "drill"});
+        let token = text(&without_token(&staff, "/v1/sign-in", number, &body)?["token"]).to_owned();
+        Ok(Self { number, name: format!("lane-{number}"), public, agent: Staff::new(staff, token) })
+    }
+
+    /// Sets the agent to ready, and returns the server's date.
+    fn ready(&self) -> anyhow::Result<String> {
+        date(&self.agent.post("/v1/agents/me/state", &json!({"id": "ready", "state": "ready"}))?)
+    }
+
+    /// This lane's share of the conversations, with their numbers. The first `closed` are the contact's.
+    fn run(&self, closed: u32, total: u32) -> anyhow::Result<Vec<(u32, String)>> {
+        self.ready()?;
+        let converse = |number: u32| {
+            let session = if number < closed {
+                self.complete(number, VICTIM[0], &identifiers(number))
+            } else {
+                self.complete(
+                    number,
+                    BYSTANDER,
+                    &json!({"email": format!("{BYSTANDER}{number}@example.com")}),
+                )
+            };
+            Ok((number, session.with_context(|| format!("in conversation {number}"))?))
+        };
+        (self.number - 1..total).step_by(LANES as usize).map(converse).collect()
+    }
+
+    fn create(
+        &self,
+        number: u32,
+        (service, word): (&str, &str),
+        contact: &Value,
+    ) -> anyhow::Result<(String, Staff)> {
+        let body = json!({
+            "service": service, "nick": word, "contact": contact, "text": format!("I am {word}"),
+            "data": {"customer.order": word},
+        });
+        let created = without_token(&self.public, "/v1/sessions", number, &body)?;
+        let customer = Staff::new(self.public.clone(), text(&created["token"]).to_owned());
+        Ok((text(&created["session"]).to_owned(), customer))
+    }
+
+    /// A conversation that the agent has answered. Every tenth has a file.
+    fn answer(
+        &self,
+        number: u32,
+        (service, word): (&str, &str),
+        contact: &Value,
+    ) -> anyhow::Result<(String, Staff)> {
+        let (session, customer) = self.create(number, (service, word), contact)?;
+        accept(&self.agent, &session)?;
+        act(&self.agent, &session, "messages", &json!({"id": "reply", "text": format!("Hello {word}")}))?;
+        act(&self.agent, &session, "notes", &json!({"id": "note", "text": format!("Spoke to {word}")}))?;
+        if number.is_multiple_of(10) || word == HELD {
+            let (path, bearer) =
+                (format!("/v1/sessions/{session}/files?id=file&name={word}.txt"), customer.bearer());
+            let sent = customer.call(
+                "POST",
+                &path,
+                &[("authorization", &bearer)],
+                Some(&format!("File of {word}")),
+            )?;
+            ensure!(sent.status < 300, "cannot upload a file: {} {}", sent.status, sent.body);
+        }
+        Ok((session, customer))
+    }
+
+    fn complete(&self, number: u32, word: &str, contact: &Value) -> anyhow::Result<String> {
+        let (session, customer) = self.answer(number, (&self.name, word), contact)?;
+        act(&customer, &session, "close", &json!({"id": "close"}))?;
+        act(&self.agent, &session, "conclude", &json!({"id": "end", "disposition": "solved", "note": word}))?;
+        Ok(session)
+    }
+}
