@@ -295,3 +295,13 @@ pub struct State {
     /// The agent's reason.
     pub reason: Option<String>,
 }
+
+/// A part of a text. Positions count Unicode scalar values from 0, not bytes or UTF-16 code units.
+#[derive(Debug, Deserialize, serde::Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TextRange {
+    /// The first character.
+    pub start: u32,
+    /// The position after the last character.
+    pub end: u32,
+}

@@ -7,8 +7,8 @@ use crate::codec::{Redacted, Row};
 use crate::session::content::Rich;
 use crate::session::event::{
     Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, DeliveryRecorded,
-    DeliveryTarget, Event, Identified, Notice, Park, Pull, RemoveDeliveryTarget, ReservationCommand,
-    SessionInit, StartOnChannel, TagChange, Target,
+    DeliveryTarget, Event, Identified, MessageRedacted, Notice, Park, Pull, RemoveDeliveryTarget,
+    ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
 };
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Terms, Time};
 
@@ -167,6 +167,10 @@ pub enum Act {
     /// The first input of a session that staff start on a channel.
     #[peer(78)]
     StartOnChannel(#[peer(78)] Box<StartOnChannel>),
+    /// Removes text from an event. The state holds no transcript, so the sending node has read that event with
+    /// the sender's rights, checked the ranges and the sender's role, and states the event's audience.
+    #[peer(249)]
+    Redact { #[peer(249)] redaction: MessageRedacted, #[peer(11)] audience: Audience },
 }
 
 /// One action in a bot's turn.

@@ -6,6 +6,7 @@
 //! | [`event`], [`input`], [`refusal`] | All events, inputs and rejections |
 //! | [`content`] | The structured part of a message |
 //! | [`amendments`] | The final text of messages that were edited or deleted |
+//! | [`redaction`] | Removes text from stored events |
 //! | `properties` | What other modules need to know about each kind of act and event |
 //! | `sanitize` | Normalizes, validates and masks an act |
 //! | `decide` | Decides an input |
@@ -29,6 +30,7 @@ pub mod event;
 pub mod input;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;
+pub mod redaction;
 pub mod refusal;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod sanitize;

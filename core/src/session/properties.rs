@@ -58,6 +58,7 @@ impl Act {
             | Self::ReceiveChannelEvent(_)
             | Self::AttachmentStored(_)
             | Self::AttachmentFailed(_)
+            | Self::Redact { .. }
             | Self::RemoveFile { .. } => (AfterClose::Allowed, None),
             Self::Create { .. }
             | Self::Join { .. }
@@ -91,6 +92,8 @@ impl EventKind {
             | Self::TagsChanged(_)
             | Self::ResendRequested(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
+            // The change row follows the head, so the search index drops the text promptly.
+            Self::MessageRedacted(_) => (true, None),
             Self::DeliveryRecorded(record) => (record.outcome == DeliveryOutcome::Failed, None),
             Self::DeliveryStatus(receipt) => (receipt.status == ReceiptStatus::Failed, None),
             Self::Message { .. } | Self::MessageEdited(_) => (false, Some(TextField::Message)),

@@ -147,6 +147,7 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::AttachmentFailed(_)
         | EventKind::Reaction(_)
         | EventKind::MessageDeleted(_)
+        | EventKind::MessageRedacted(_)
         | EventKind::Superseded
         | EventKind::OptOutChanged(_)
         | EventKind::Unknown(_) => Vec::new(),

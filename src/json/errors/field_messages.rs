@@ -37,6 +37,10 @@ pub(super) fn too_large(field: &str, limit: u64) -> String {
     match field {
         "parties" => format!("This conversation already has {limit} participants."),
         "tags" => format!("A conversation or contact can have at most {limit} tags."),
+        "ranges" => format!("A redaction can have at most {limit} ranges."),
+        "redactions" => {
+            format!("This conversation already has {limit} redactions. Redact more after it has ended.")
+        }
         "consults" => format!("This conversation already has {limit} consults and conferences."),
         "text" | "preview" | "note" => {
             format!(

@@ -71,6 +71,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::Reaction(it) => it.into(),
             EventKind::MessageEdited(it) => it.into(),
             EventKind::MessageDeleted(it) => it.into(),
+            EventKind::MessageRedacted(it) => it.into(),
             EventKind::OptOutChanged(it) => it.into(),
             EventKind::Superseded => Self::Superseded,
             EventKind::Settled { .. } => Self::Settled,

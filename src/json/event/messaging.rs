@@ -5,6 +5,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::EventKindJson;
+use crate::json::bodies::TextRange;
 use crate::json::enums::{
     AttachmentFailureJson, DeliveryOutcomeJson, DeliveryReasonJson, ReceiptStatusJson, TargetKindJson,
     TargetRemovalJson,
@@ -13,8 +14,8 @@ use crate::json::time::Moment;
 use crate::session::content::Template;
 use crate::session::event::{
     AttachmentFailed, AttachmentPending, DeliveryRecorded, DeliveryStatus, DeliveryTargetAdded,
-    DeliveryTargetRemoved, MessageDeleted, MessageEdited, MessageMeta, OptOutChanged, Reaction,
-    ResendRequested, TargetKind,
+    DeliveryTargetRemoved, MessageDeleted, MessageEdited, MessageMeta, MessageRedacted, OptOutChanged,
+    Reaction, ResendRequested, TargetKind,
 };
 
 // Flattened into a message, a file notice and a pending attachment, whose descriptions it must not replace.
@@ -291,6 +292,22 @@ pub(super) struct MessageDeletedJson {
 impl From<&MessageDeleted> for EventKindJson<'_> {
     fn from(event: &MessageDeleted) -> Self {
         Self::MessageDeleted(MessageDeletedJson { of: event.seq.0, retracted: event.retracted })
+    }
+}
+
+/// Text was removed from the message, edit or note with the seq `of`. A client replaces each character in
+/// `ranges` with `*`, and drops the structured content.
+#[derive(Serialize, ToSchema)]
+pub(super) struct MessageRedactedJson {
+    of: u64,
+    /// Empty if the whole text was removed.
+    ranges: Vec<TextRange>,
+}
+
+impl From<&MessageRedacted> for EventKindJson<'_> {
+    fn from(event: &MessageRedacted) -> Self {
+        let ranges = event.ranges.iter().map(|range| TextRange { start: range.start, end: range.end });
+        Self::MessageRedacted(MessageRedactedJson { of: event.seq.0, ranges: ranges.collect() })
     }
 }
 

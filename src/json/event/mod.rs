@@ -50,7 +50,7 @@ pub struct EventJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     id: Option<&'a str>,
-    /// In how many places sensitive data was masked. Absent if there were none.
+    /// In how many places sensitive data was masked; at least 1 after a redaction. Absent if there were none.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     masked: Option<u32>,
@@ -294,6 +294,7 @@ enum EventKindJson<'a> {
     Reaction(#[schema(inline)] messaging::ReactionJson<'a>),
     MessageEdited(#[schema(inline)] messaging::MessageEditedJson<'a>),
     MessageDeleted(#[schema(inline)] messaging::MessageDeletedJson),
+    MessageRedacted(#[schema(inline)] messaging::MessageRedactedJson),
     OptOutChanged(#[schema(inline)] messaging::OptOutChangedJson),
     /// This closed conversation accepts no more customer messages; they go to the next one of its thread.
     Superseded,

@@ -254,6 +254,7 @@ impl Session {
             Act::Create { .. }
             | Act::ReceiveChannelEvent(_)
             | Act::RecordDelivery(_)
+            | Act::Redact { .. }
             | Act::RemoveDeliveryTarget(_)
             | Act::StartOnChannel(_) => {}
         }

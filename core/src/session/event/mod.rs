@@ -196,6 +196,8 @@ pub enum EventKind {
     Superseded,
     #[store(81, level = 3)]
     OptOutChanged(#[store(60)] OptOutChanged),
+    #[store(249, level = 3)]
+    MessageRedacted(#[store(60)] MessageRedacted),
     /// An event of a newer release. It does not affect the state.
     #[store(0, skip)]
     Unknown(UnknownEvent),

@@ -117,6 +117,7 @@ impl Act {
             | Self::Resend { seq: _ }
             | Self::AttachmentFailed(_)
             | Self::Retract { seq: _ }
+            | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }
             | Self::Remove { party: _ }
             | Self::Close

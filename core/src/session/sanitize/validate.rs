@@ -106,6 +106,7 @@ impl Sizes {
             | Act::Resend { .. }
             | Act::AttachmentFailed(_)
             | Act::Retract { .. }
+            | Act::Redact { .. }
             | Act::Leave { .. }
             | Act::Remove { .. }
             | Act::Close

@@ -123,6 +123,14 @@ impl FenceChecks {
         }
     }
 
+    /// Completes after a clean fence check that begins now, and never if the incarnation is fenced.
+    pub fn confirm(&self) -> Pending<()> {
+        if self.now() == Some(FenceState::Clean) {
+            return Box::pin(std::future::ready(()));
+        }
+        Box::pin(self.answered(self.request()).map(drop))
+    }
+
     /// Ends the incarnation: whoever waits for a fence check waits in vain, as when its fence was found.
     pub fn end(&self) {
         self.fenced.send_replace(true);

@@ -157,6 +157,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::RemoveDeliveryTarget(_) => matches!(kind, Kind::DeliveryTargetRemoved(_)),
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
         Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
+        Act::Redact { redaction, .. } => matches!(kind, Kind::MessageRedacted(stored) if stored == redaction),
         Act::StartOnChannel(start) => same_start(start, event),
         // The node derives these ids itself, and a provider may change the content of a redelivery.
         Act::ReceiveChannelEvent(_)

@@ -8,5 +8,6 @@ pub mod idempotency;
 pub mod journals;
 pub mod reading;
 pub mod records;
+pub mod redaction;
 pub mod threads;
 pub mod workbins;

@@ -8,6 +8,7 @@ use bytes::Bytes;
 use crate::limits;
 use crate::session::event::{Actor, Event};
 use crate::session::input::ActRequest;
+use crate::session::redaction::Redactions;
 use crate::store::codec;
 use crate::store::journal::adopt::Read;
 use crate::store::journal::epoch_start::Chain;
@@ -91,19 +92,22 @@ pub async fn journal(rows: &dyn Rows, id: JournalId, held: HeldBefore) -> Result
     }
 }
 
-/// Events of a published part of a session's journal.
+/// Events of a published part of a session's journal, with its redactions applied.
 ///
 /// # Errors
 /// When the store gives no answer or lacks a row that was published.
 pub async fn events(
     store: &dyn Rows,
     id: &JournalId,
-    chain: &Chain,
+    (chain, redactions): (&Chain, &Redactions),
     range: (Seq, Seq),
     limit: usize,
 ) -> Result<Vec<Arc<Event>>, ReadError> {
     let rows = reading::rows(store, id, chain, range, limit).await?;
-    rows.iter().map(|(seq, stored)| event(*seq, &stored.body)).collect()
+    let mut events =
+        rows.iter().map(|(seq, stored)| event(*seq, &stored.body)).collect::<Result<Vec<_>, _>>()?;
+    redactions.apply_shared(&mut events);
+    Ok(events)
 }
 
 /// The sender's event with this message id above `after` and at or below `last`, along the chain.

@@ -9,6 +9,7 @@ use crate::agent::event::AgentEvent;
 use crate::center::Center;
 use crate::runtime::Runtime;
 use crate::session::event::Event;
+use crate::session::redaction::Redactions;
 use crate::shard::api::background::{Journal, JournalSource, SourceError, Sourced};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{RequestError, Wait};
@@ -111,7 +112,15 @@ impl JournalSource for NodeSource {
     }
 
     fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
-        Box::pin(self.clone().read(JournalId::Session(id), decode_event))
+        let read = self.clone().read(JournalId::Session(id), decode_event);
+        Box::pin(async move {
+            let mut journal = read.await?;
+            if let Some(Journal { events, is_archived: false }) = &mut journal {
+                let redactions = Redactions::among(events);
+                events.iter_mut().for_each(|event| redactions.apply(event));
+            }
+            Ok(journal)
+        })
     }
 
     fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {

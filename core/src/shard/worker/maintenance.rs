@@ -17,7 +17,6 @@ use crate::shard::api::Wait;
 use crate::shard::api::background::{Lease, MaintenanceJob};
 use crate::store::journal::Epoch;
 use crate::store::journal::lists::ListClock;
-use crate::store::rows::FenceState;
 
 /// The pause before a job that panicked is started again.
 const RESTART_AFTER: Duration = Duration::from_secs(30);
@@ -101,10 +100,6 @@ impl Lease for EpochLease {
     }
 
     fn confirm(&self) -> Wait<()> {
-        let checks = &self.shared.fence_checks;
-        if checks.now() == Some(FenceState::Clean) {
-            return Box::pin(std::future::ready(()));
-        }
-        Box::pin(checks.answered(checks.request()).map(drop))
+        self.shared.fence_checks.confirm()
     }
 }

@@ -3,7 +3,7 @@
 use super::owner::{Opened, land};
 use super::{Answered as _, Corner, bodies};
 use crate::store::journal::record::{part_key, read_part};
-use crate::store::journal::{keys, record};
+use crate::store::journal::{Epoch, keys, lists, record};
 use crate::store::rows::{Slice, Table};
 use crate::types::{JournalId, Seq};
 
@@ -31,6 +31,26 @@ pub async fn record_then_nothing(corner: &Corner) {
     // A repeat that comes after the end; whether its rows stay is the store's affair, the record decides.
     assert!(land(&*corner.rows, late).await);
     assert_eq!(next.open(&id).await, Ok(Opened::Over(proof)));
+}
+
+/// The exception to records that never change: a redaction's rewrite beats a late archiver, and a later
+/// owner's rewrite beats that of an evicted one.
+pub async fn rewritten_part(corner: &Corner) {
+    let id = corner.session(1);
+    let mut owner = corner.owner(1);
+    owner.open(&id).await.answered();
+    assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
+    owner.record(&id).await.answered();
+    let rewrite = |counter: u32, k: u32, body: &'static [u8]| {
+        let stamp = lists::stamp(Epoch::new(corner.generation, counter), k);
+        vec![record::rewrite_part(&id, 1, &[(Seq(1), body.into())], stamp)]
+    };
+    assert!(land(&*corner.rows, rewrite(2, 1, b"***ret")).await);
+    owner.record(&id).await.answered();
+    assert_eq!(events(corner, &id, 1).await, [b"***ret"], "the late archiver loses");
+    assert!(land(&*corner.rows, rewrite(3, 1, b"******")).await);
+    assert!(land(&*corner.rows, rewrite(2, 9, b"***re*")).await);
+    assert_eq!(events(corner, &id, 1).await, [b"******"], "the evicted owner loses");
 }
 
 /// Whoever finds a record finishes the removal, from whatever step its writer reached.

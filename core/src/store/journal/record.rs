@@ -48,13 +48,8 @@ impl Parts {
         if self.events.is_empty() {
             return None;
         }
-        let mut value = Vec::with_capacity(self.bytes + 16);
-        value.push(VERSION);
-        let mut to = Encoder::new(&mut value);
-        to.array(self.events.len() as u64 * 2).expect("a vector takes all bytes");
-        for (seq, body) in self.events.drain(..) {
-            to.u64(seq.0).and_then(|e| e.bytes(&body)).expect("a vector takes all bytes");
-        }
+        let value = encode_part(&self.events);
+        self.events.clear();
         self.bytes = 0;
         self.closed += 1;
         Some(put(id, self.closed, value))
@@ -67,7 +62,37 @@ impl Parts {
     }
 }
 
+fn encode_part(events: &[(Seq, Bytes)]) -> Vec<u8> {
+    let mut value = Vec::with_capacity(events.iter().map(|(_, body)| body.len() + 16).sum::<usize>() + 16);
+    value.push(VERSION);
+    let mut to = Encoder::new(&mut value);
+    to.array(events.len() as u64 * 2).expect("a vector takes all bytes");
+    for (seq, body) in events {
+        to.u64(seq.0).and_then(|e| e.bytes(body)).expect("a vector takes all bytes");
+    }
+    value
+}
+
+/// Replaces a stored part after a redaction. `stamp` (rule 20) beats the constant timestamp of an archiver.
+#[must_use]
+pub fn rewrite_part(id: &JournalId, part: u32, events: &[(Seq, Bytes)], stamp: i64) -> Mutation {
+    stamped(put(id, part, encode_part(events)), stamp)
+}
+
+fn stamped(mut write: Mutation, stamp: i64) -> Mutation {
+    if let Mutation::Put { timestamp, .. } = &mut write {
+        *timestamp = stamp;
+    }
+    write
+}
+
 impl RecordHead {
+    /// Replaces a stored part 0, like [`rewrite_part`].
+    #[must_use]
+    pub fn rewrite(&self, id: &JournalId, stamp: i64) -> Mutation {
+        stamped(self.put(id), stamp)
+    }
+
     /// Part 0.
     #[must_use]
     pub fn put(&self, id: &JournalId) -> Mutation {

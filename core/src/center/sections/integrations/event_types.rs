@@ -1,7 +1,7 @@
 //! The event types to which a webhook can subscribe. They are the values of `type` in the API's event JSON.
 
 /// The types that customers can see.
-pub const CUSTOMER_EVENT_TYPES: [&str; 17] = [
+pub const CUSTOMER_EVENT_TYPES: [&str; 18] = [
     "attachment_failed",
     "attachment_pending",
     "away",
@@ -16,6 +16,7 @@ pub const CUSTOMER_EVENT_TYPES: [&str; 17] = [
     "message",
     "message_deleted",
     "message_edited",
+    "message_redacted",
     "notice",
     "queued",
     "reaction",

@@ -1,4 +1,4 @@
-//! Tracks the messages that can be retracted, and those that were.
+//! Tracks the messages that can be retracted, and those that were retracted or redacted.
 
 use crate::session::Session;
 use crate::session::event::{Actor, Event, EventKind};
@@ -29,8 +29,11 @@ impl Session {
                     .moderation
                     .retractions
                     .push(Retraction { message: deleted.seq, by: event.seq });
-                self.question.take_if(|question| question.seq == deleted.seq);
+                self.forget_question(deleted.seq);
             }
+        } else if let EventKind::MessageRedacted(redaction) = &event.what {
+            self.messaging.moderation.redactions.push(redaction.clone());
+            self.forget_question(redaction.seq);
         } else if let EventKind::Closed { .. } = &event.what {
             self.messaging.moderation.retractable = Vec::new();
         }

@@ -35,6 +35,8 @@ impl Session {
             Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::StartOnChannel(start) = &request.act {
             Some(self.start_on_channel(request, start, rules, now))
+        } else if let Act::Redact { redaction, audience } = &request.act {
+            Some(self.redact(&request.by, (redaction, *audience), rules, now))
         } else {
             None
         }

@@ -1,13 +1,14 @@
-//! Retracts messages, and turns away blocked web visitors.
+//! Retracts and redacts messages, and turns away blocked web visitors.
 
 use crate::center::ServiceText;
 use crate::flow::Command;
 use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{EventKind, MessageDeleted};
+use crate::session::event::{Actor, EventKind, MessageDeleted, MessageRedacted};
+use crate::session::redaction::{RANGES_MAX, REDACTIONS_MAX};
 use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX, StaffMessage};
-use crate::session::{Refusal, Session};
-use crate::types::{Audience, Seq};
+use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::types::{Audience, Seq, Time};
 
 impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn retract(
@@ -36,7 +37,50 @@ impl DecisionBuilder<'_> {
     }
 }
 
+impl MessageRedacted {
+    /// The checks that need neither the state nor the text.
+    pub(crate) fn check(&self, by: &Actor) -> Result<(), Refusal> {
+        if matches!(by, Actor::Party(_)) {
+            return Err(Refusal::NotAllowed);
+        }
+        if self.ranges.len() > RANGES_MAX {
+            return Err(Refusal::TooLarge { field: "ranges", limit: RANGES_MAX as u64 });
+        }
+        Ok(())
+    }
+}
+
 impl Session {
+    pub(super) fn redact(
+        &self,
+        by: &Actor,
+        (redaction, audience): (&MessageRedacted, Audience),
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        redaction.check(by)?;
+        let audience = match self.phase {
+            Phase::Unborn => return Err(Refusal::NoSession),
+            Phase::Online | Phase::Offline => audience,
+            Phase::Stopped if self.awaits_webhooks() => Audience::Nobody,
+            // An earlier owner may have begun the record, whose content must be the same for every writer.
+            Phase::Stopped => return Err(Refusal::Stopped),
+        };
+        if redaction.seq > self.seq {
+            return Err(Refusal::NoMessage);
+        }
+        let earlier = &self.messaging.moderation.redactions;
+        if earlier.iter().any(|it| it == redaction || it.seq == redaction.seq && it.ranges.is_empty()) {
+            return Ok(Decision::default());
+        }
+        if earlier.len() >= REDACTIONS_MAX {
+            return Err(Refusal::TooLarge { field: "redactions", limit: REDACTIONS_MAX as u64 });
+        }
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.push(by.clone(), audience, EventKind::MessageRedacted(redaction.clone()));
+        Ok(builder.finish())
+    }
+
     /// Message `seq`, if the caller wrote it, in this stay or an earlier one.
     fn own_message(&self, caller: &Caller<'_>, seq: Seq) -> Result<StaffMessage, Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;

@@ -1,6 +1,6 @@
 //! Events that refer to an earlier message. That message's own event never changes.
 
-use crate::codec::{Redacted, Row};
+use crate::codec::{Redacted, Row, not_redacted};
 use crate::types::Seq;
 
 /// The author's reaction to message `seq`, which replaces their earlier one.
@@ -31,3 +31,24 @@ pub struct MessageDeleted {
     #[store(2)]
     pub retracted: bool,
 }
+
+/// A supervisor removed text from the message, edit or note `seq`; see [`crate::session::redaction`].
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct MessageRedacted {
+    #[row(1)]
+    pub seq: Seq,
+    /// Empty for the whole text.
+    #[row(2)]
+    pub ranges: Vec<CharRange>,
+}
+
+/// A part of a text, counted from 0 in Unicode scalar values. `end` is exclusive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct CharRange {
+    #[row(1)]
+    pub start: u32,
+    #[row(2)]
+    pub end: u32,
+}
+
+not_redacted!(MessageRedacted);

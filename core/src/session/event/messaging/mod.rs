@@ -29,6 +29,7 @@ macro_rules! messaging_event {
             | $crate::session::event::EventKind::Reaction(_)
             | $crate::session::event::EventKind::MessageEdited(_)
             | $crate::session::event::EventKind::MessageDeleted(_)
+            | $crate::session::event::EventKind::MessageRedacted(_)
             | $crate::session::event::EventKind::Superseded
             | $crate::session::event::EventKind::OptOutChanged(_)
     };

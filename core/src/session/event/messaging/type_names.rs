@@ -48,6 +48,7 @@ impl EventKind {
             Self::Reaction(_) => "reaction",
             Self::MessageEdited(_) => "message_edited",
             Self::MessageDeleted(_) => "message_deleted",
+            Self::MessageRedacted(_) => "message_redacted",
             Self::OptOutChanged(_) => "opt_out_changed",
             Self::Superseded => "superseded",
             Self::Settled { .. } | Self::Unknown(_) => return None,

@@ -1,6 +1,7 @@
-//! The messages that staff may still retract, and those that they have retracted.
+//! The messages that staff may still retract, and those that they have retracted or redacted.
 
 use crate::codec::Row;
+use crate::session::event::MessageRedacted;
 use crate::types::{Audience, PartyId, Seq, Time};
 
 /// The latest staff messages that can be retracted.
@@ -15,6 +16,8 @@ pub(crate) struct ModerationState {
     pub(crate) retractable: Vec<StaffMessage>,
     #[store(2)]
     pub(crate) retractions: Vec<Retraction>,
+    #[store(3)]
+    pub(crate) redactions: Vec<MessageRedacted>,
 }
 
 /// A message of an agent or supervisor.

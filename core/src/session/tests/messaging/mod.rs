@@ -5,5 +5,6 @@ mod delivery;
 mod inbound;
 mod moderation;
 mod notify;
+mod redaction;
 mod sending;
 mod start;

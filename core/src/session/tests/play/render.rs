@@ -105,6 +105,7 @@ fn messaging(what: &EventKind) -> String {
         EventKind::MessageDeleted(it) => {
             format!("{} {}", if it.retracted { "retracted" } else { "unsent" }, it.seq)
         }
+        EventKind::MessageRedacted(it) => format!("redacted {}", it.seq),
         EventKind::Superseded => "superseded".into(),
         EventKind::OptOutChanged(it) => if it.opted_out { "opted out" } else { "opted in" }.into(),
         other => format!("{other:?}"),

@@ -72,7 +72,7 @@ pub trait JournalSource: Send + Sync + 'static {
     /// Every agent of any configuration version or of single sign-on. The first call parses all versions.
     fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>>;
 
-    /// A conversation, whether open, dormant or archived.
+    /// A conversation, whether open, dormant or archived, with its redactions applied.
     fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>>;
 
     /// One of an agent's working days, which are counted from 1.

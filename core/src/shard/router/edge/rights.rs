@@ -211,6 +211,7 @@ impl PeerRights {
             | Act::AttachmentStored(_)
             | Act::AttachmentFailed(_)
             | Act::Retract { .. }
+            | Act::Redact { .. }
             | Act::StartOnChannel(_)
             | Act::Answer { .. }
             | Act::Turn { .. } => Err(Denied("act")),

@@ -3,6 +3,7 @@
 
 mod feed;
 mod projection;
+mod redaction;
 
 use std::sync::Arc;
 
@@ -15,8 +16,10 @@ use crate::agent::event::{AgentAct, AgentEventKind};
 use crate::limits;
 use crate::runtime::{Runtime, oneshot};
 use crate::session::input::{FromAgent, ReservationReply};
+use crate::session::redaction::Redactions;
 use crate::shard::api::RequestError;
 use crate::shard::api::messages::{Reply, ToAgent};
+use crate::shard::history::redaction::recorded_body;
 use crate::store::changes::{self, Change, ChangeState};
 use crate::store::codec;
 use crate::store::journal::epoch_start::Chain;
@@ -28,8 +31,8 @@ use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq};
 
 /// Where the record comes from.
 enum Record {
-    /// It is built from the journal and this final state.
-    New(Vec<u8>),
+    /// It is built from the journal, this final state and these redactions.
+    New(Vec<u8>, Redactions),
     /// It already exists. Its writer may have failed before it reached a quorum, so it is stored again before
     /// anything is deleted; otherwise the next owner might find neither record nor journal.
     Found(Box<RecordHead>),
@@ -63,7 +66,8 @@ impl Worker {
         if !journal.window.is_still() || !journal.due.is_empty() || !journal.stage.advance(Trigger::Archive) {
             return;
         }
-        let (record, last) = (Record::New(journal.machine.encode()), journal.window.last());
+        let (record, last) =
+            (Record::New(journal.machine.encode(), journal.redactions()), journal.window.last());
         let unit = journal.session().map_or("", |session| session.unit());
         let change = self.change(&journal.id, (last, ChangeState::Archived), unit);
         let listing = Listing { rows: self.head_rows(journal), change };
@@ -93,11 +97,7 @@ impl Worker {
         }
         match codec::decode_session(&head.state) {
             Ok(session) if matches!(id, JournalId::Session(_)) => {
-                for input in waiting {
-                    if let PendingInput::Session(input) = input {
-                        self.serve_from_record(session.clone(), head.parts, input);
-                    }
-                }
+                self.serve_or_redact(journals, (&session, &head), waiting);
             }
             // An agent's inputs go to the next day, which is found by name.
             _ if matches!(id, JournalId::Agent(..)) => {
@@ -234,7 +234,7 @@ impl Archiver {
     /// Runs the steps in order. A write with an unknown outcome is retried with the same bytes.
     async fn run(self) {
         let head = match &self.record {
-            Record::New(state) => self.build(state.clone()).await,
+            Record::New(state, redactions) => self.build(state.clone(), redactions).await,
             Record::Found(head) => (**head).clone(),
         };
         self.store(vec![head.put(&self.id)]).await;
@@ -252,7 +252,7 @@ impl Archiver {
 
     /// Writes the event parts and returns part 0. If a previous owner is concurrently deleting the journal,
     /// returns that owner's part 0.
-    async fn build(&self, state: Vec<u8>) -> RecordHead {
+    async fn build(&self, state: Vec<u8>, redactions: &Redactions) -> RecordHead {
         let mut parts = Parts::default();
         let mut at = Seq(0);
         while at < self.last {
@@ -262,7 +262,7 @@ impl Archiver {
             };
             for (seq, stored) in page {
                 at = seq;
-                if let Some(part) = parts.push(&self.id, seq, stored.body) {
+                if let Some(part) = parts.push(&self.id, seq, recorded_body(redactions, seq, stored.body)) {
                     self.store(vec![part]).await;
                 }
             }

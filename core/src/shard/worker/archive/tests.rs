@@ -105,6 +105,7 @@ async fn a_record_that_was_found_is_stored_again_before_anything_is_deleted() {
 async fn archiving_continues_from_the_record_if_the_journal_is_deleted_concurrently() {
     // A previous owner archived it and was evicted. Its deletes arrive while this owner builds the record
     // again.
-    let written = archive(vec![record_head().put(&ID)], Record::New(b"other".to_vec())).await;
+    let written =
+        archive(vec![record_head().put(&ID)], Record::New(b"other".to_vec(), Default::default())).await;
     assert_eq!(written, in_order());
 }

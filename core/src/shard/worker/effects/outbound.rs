@@ -8,6 +8,7 @@ use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::input::Act;
 use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
+use crate::session::redaction::Redactions;
 use crate::session::{OutboundId, Session};
 use crate::shard::api::outbound::{Answer, Request};
 use crate::shard::config::centers::Place;
@@ -42,12 +43,12 @@ impl Worker {
         let Machine::Session(session, _) = &journal.machine else { return };
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
         let (runtime, outside) = (self.shared.runtime.clone(), self.shared.outside.clone());
-        let builder = TranscriptBuilder::new(session, &request.what);
+        let (builder, redactions) = (TranscriptBuilder::new(session, &request.what), session.redactions());
         self.wait(async move {
             let mut request = request;
             let (OutboundId::Step(upto) | OutboundId::Turn(_, upto)) = outbound;
-            let rows = &*rows;
-            while read_transcript(rows, (&id, &chain, upto), builder.clone(), &mut request.what)
+            let (rows, stored) = (&*rows, (&chain, &redactions));
+            while read_transcript(rows, (&id, stored, upto), builder.clone(), &mut request.what)
                 .await
                 .is_err()
             {
@@ -252,7 +253,7 @@ impl Transcript {
 /// Fills in the request's transcript, up to event `to`.
 async fn read_transcript(
     rows: &dyn Rows,
-    (id, chain, to): (&JournalId, &Chain, Seq),
+    (id, stored, to): (&JournalId, (&Chain, &Redactions), Seq),
     mut builder: TranscriptBuilder,
     request: &mut OutboundRequest,
 ) -> Result<(), ReadError> {
@@ -266,7 +267,7 @@ async fn read_transcript(
     };
     let (mut amended, mut events) = (Transcript::default(), 0);
     while at < to && events < max_events {
-        let page = reading::events(rows, id, chain, (at, to), limits::PAGE_EVENTS).await?;
+        let page = reading::events(rows, id, stored, (at, to), limits::PAGE_EVENTS).await?;
         let Some(last) = page.last() else { break };
         (at, events) = (last.seq, events + page.len());
         for event in &page {

@@ -14,8 +14,9 @@ use crate::agent::event::AgentEvent;
 use crate::agent::{AgentDay, DevicePresence};
 use crate::limits;
 use crate::runtime::oneshot;
-use crate::session::event::{Actor, Event, ReservationCommand};
+use crate::session::event::{Actor, Event, EventKind, MessageRedacted, ReservationCommand};
 use crate::session::input::{Act, ActRequest, FromAgent, ReservationReply};
+use crate::session::redaction::Redactions;
 use crate::session::{OutboundId, Presence, Reader, Session};
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
 use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
@@ -329,8 +330,28 @@ impl OpenJournal {
 
     /// Adds an event that was just decided or adopted.
     pub fn remember(&mut self, seq: Seq, item: Item, bytes: usize) {
+        if let Item::Session(event) = &item
+            && let EventKind::MessageRedacted(redaction) = &event.what
+        {
+            self.redact(redaction);
+        }
         self.recent_bytes += bytes;
         self.recent.push_back(Recent { seq, item, bytes });
+    }
+
+    /// Removes the text from memory, so that readers of recent events need no check.
+    fn redact(&mut self, redaction: &MessageRedacted) {
+        self.originals.forget(redaction.seq);
+        let recent = self.recent.iter_mut().find(|recent| recent.seq == redaction.seq);
+        if let Some(Recent { item: Item::Session(event), .. }) = recent {
+            redaction.apply(Arc::make_mut(event));
+        }
+    }
+
+    /// What must be applied to events that are read from the journal's rows.
+    #[must_use]
+    pub fn redactions(&self) -> Redactions {
+        self.session().map(Session::redactions).unwrap_or_default()
     }
 
     /// Drops published events that exceed the memory limit.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice, Party};
+use crate::session::redaction::Redactions;
 use crate::session::{Ephemeral, Level, Reader};
 use crate::shard::api::{EventPage, PartyInfo};
 use crate::shard::history::reading;
@@ -74,7 +75,7 @@ pub(super) struct Published {
 
 /// How a conversation is stored.
 pub(super) enum Storage {
-    Journal(Chain),
+    Journal(Chain, Redactions),
     /// A record with this number of parts.
     Record(u32),
 }
@@ -84,7 +85,9 @@ impl Published {
     pub(super) async fn events(&self, from: Seq, limit: usize) -> Result<Vec<Arc<Event>>, ReadError> {
         let range = (from, self.last);
         match &self.storage {
-            Storage::Journal(chain) => reading::events(&*self.rows, &self.id, chain, range, limit).await,
+            Storage::Journal(chain, redactions) => {
+                reading::events(&*self.rows, &self.id, (chain, redactions), range, limit).await
+            }
             Storage::Record(parts) => reading::recorded(&*self.rows, &self.id, *parts, range, limit).await,
         }
     }

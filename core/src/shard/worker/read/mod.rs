@@ -236,7 +236,7 @@ impl Worker {
             rows: self.shared.rows.clone(),
             id: journal.id.clone(),
             last: journal.readable(),
-            storage: Storage::Journal(journal.chain.clone()),
+            storage: Storage::Journal(journal.chain.clone(), journal.redactions()),
         }
     }
 

@@ -25,6 +25,11 @@ impl Originals {
         self.0.push_back((event.clone(), Original { seq: event.seq, until, text: text.into() }));
     }
 
+    /// Drops the original text of a redacted event.
+    pub fn forget(&mut self, seq: Seq) {
+        self.0.retain(|(event, _)| event.seq != seq);
+    }
+
     /// Sends the originals of the events in a range to a reader who may see them.
     pub fn show(
         &self,

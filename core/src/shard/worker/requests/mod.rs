@@ -189,7 +189,10 @@ impl Worker {
         journal.searching = false;
         match found {
             Err(_) => reply.give(Err(RequestError::Unknown)),
-            Ok(found) => self.decide_known(journal, (who, request, reply), found),
+            Ok(mut found) => {
+                journal.redactions().apply_shared(found.as_mut_slice());
+                self.decide_known(journal, (who, request, reply), found);
+            }
         }
         self.release_held(journal);
         self.after_change(journal);
@@ -228,7 +231,7 @@ impl Worker {
     }
 
     /// A full store accepts nothing new, but duplicates still get their result.
-    fn has_space(&self) -> Result<(), RequestError> {
+    pub(super) fn has_space(&self) -> Result<(), RequestError> {
         match self.shared.rows.admits() {
             None => Ok(()),
             Some(Refused::Full) => Err(RequestError::Full),

@@ -133,6 +133,10 @@ fn deliveries() -> Vec<(&'static str, EventKind)> {
     ]
 }
 
+fn redaction() -> MessageRedacted {
+    MessageRedacted { seq: SEQ, ranges: vec![CharRange { start: 2, end: 9 }] }
+}
+
 pub(super) fn events() -> Vec<(&'static str, Event)> {
     let pending = Box::new(AttachmentPending { media: media(), meta: meta() });
     let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::TooLarge };
@@ -142,6 +146,7 @@ pub(super) fn events() -> Vec<(&'static str, Event)> {
         ("reaction", EventKind::Reaction(Reaction { seq: SEQ, emoji: Some("👍".into()) })),
         ("edited", EventKind::MessageEdited(MessageEdited { seq: SEQ, text: "in words".into() })),
         ("deleted", EventKind::MessageDeleted(MessageDeleted { seq: SEQ, retracted: true })),
+        ("redacted", EventKind::MessageRedacted(redaction())),
         ("superseded", EventKind::Superseded),
         ("opted-out", EventKind::OptOutChanged(OptOutChanged { opted_out: true, consent_at: Time(0) })),
     ];
@@ -211,6 +216,7 @@ pub(crate) fn acts() -> Vec<(&'static str, Act)> {
         ("attachment-stored", Act::AttachmentStored(Box::new(stored))),
         ("attachment-failed", Act::AttachmentFailed(failed)),
         ("retract", Act::Retract { seq: SEQ }),
+        ("redact", Act::Redact { redaction: redaction(), audience }),
         ("start-on-channel", Act::StartOnChannel(Box::new(start))),
     ];
     acts.into_iter().chain(channel_events().into_iter().map(|(name, kind)| (name, receive(kind)))).collect()

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::redaction::Redactions;
 use crate::session::{Reader, Session};
 use crate::shard::api::messaging::delivery::{Author, Deferral, Outcome};
 use crate::shard::history::reading;
@@ -21,6 +22,7 @@ pub(super) struct EventSource {
     rows: Arc<dyn Rows>,
     id: JournalId,
     chain: Chain,
+    redactions: Redactions,
     /// The latest published events, without gaps.
     recent: Vec<Arc<Event>>,
     published: Seq,
@@ -35,7 +37,7 @@ impl Worker {
             Item::Agent(_) => None,
         });
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
-        EventSource { rows, id, chain, recent: recent.collect(), published }
+        EventSource { rows, id, chain, redactions: journal.redactions(), recent: recent.collect(), published }
     }
 }
 
@@ -55,7 +57,8 @@ impl EventSource {
             let wanted = self.recent.iter().filter(|event| event.seq > after && event.seq <= last);
             return Ok(wanted.take(limit).cloned().collect());
         }
-        let page = reading::events(&*self.rows, &self.id, &self.chain, (after, last), limit).await?;
+        let stored = (&self.chain, &self.redactions);
+        let page = reading::events(&*self.rows, &self.id, stored, (after, last), limit).await?;
         if page.is_empty() { Err(ReadError(format!("event {} is missing", after.next()))) } else { Ok(page) }
     }
 

@@ -1,0 +1,97 @@
+//! Tests of redactions before archiving.
+
+use crate::session::Phase;
+use crate::session::content::{Answer, Rich};
+use crate::session::event::{CharRange, Event, EventKind, MessageEdited, MessageRedacted};
+use crate::session::input::Act;
+use crate::session::redaction::{RANGES_MAX, REDACTIONS_MAX, Redactions};
+use crate::session::tests::{Play, Start};
+use crate::store::codec::{decode_session, encode_session};
+use crate::types::{Audience, Seq};
+
+fn redaction(seq: Seq, ranges: &[(u32, u32)]) -> MessageRedacted {
+    MessageRedacted { seq, ranges: ranges.iter().map(|&(start, end)| CharRange { start, end }).collect() }
+}
+
+/// A conversation whose last event is this message of the customer.
+fn with_message(text: &str) -> (Play, Event) {
+    let mut play = Play::at(Start::Served);
+    play.center.level = 3;
+    play.script(&format!("0:03 customer says {text}"));
+    let message = play.events.last().unwrap().clone();
+    (play, message)
+}
+
+fn redact(play: &mut Play, who: &str, redaction: MessageRedacted) {
+    play.said.clear();
+    play.ask(play.by(who), Act::Redact { redaction, audience: Audience::All });
+}
+
+fn shown(redactions: &Redactions, event: &Event) -> String {
+    let mut event = event.clone();
+    redactions.apply(&mut event);
+    event.what.redactable_text().unwrap().to_owned()
+}
+
+#[test]
+fn ranges_count_scalar_values_and_survive_a_checkpoint() {
+    let (mut play, message) = with_message("😀é pin 1234 ok");
+    redact(&mut play, "sam", redaction(message.seq, &[(7, 11)]));
+    assert_eq!(shown(&play.session.redactions(), &message), "😀é pin **** ok");
+    redact(&mut play, "crm", redaction(message.seq, &[(0, 1), (9, 99)]));
+    let mut checkpoint = Vec::new();
+    encode_session(&play.session, &mut checkpoint);
+    assert_eq!(shown(&decode_session(&checkpoint).unwrap().redactions(), &message), "*é pin *******");
+    assert_eq!(shown(&Redactions::among(&play.events), &message), "*é pin *******");
+    assert!(play.view("customer").contains(&format!("redacted {}", message.seq)));
+}
+
+#[test]
+fn messages_edits_and_notes_are_redacted_and_structured_content_is_dropped() {
+    let (_, message) = with_message("secret");
+    let answer = Answer { to: Seq(1), picked: Vec::new(), values: vec![("pin".into(), "secret".into())] };
+    let rich = Some(Box::new(Rich::Answer(answer)));
+    let edit = |text: &str| EventKind::MessageEdited(MessageEdited { seq: Seq(1), text: text.into() });
+    for (what, expected) in [
+        (EventKind::Message { text: "secret".into(), rich, meta: None }, EventKind::message("******")),
+        (edit("a\nb"), edit("***")),
+        (EventKind::Note { text: "ü".into() }, EventKind::Note { text: "*".into() }),
+    ] {
+        let mut event = Event { what, ..message.clone() };
+        redaction(message.seq.next(), &[]).apply(&mut event);
+        assert_eq!(event.masked, 0, "another event was named");
+        for _ in 0..2 {
+            redaction(message.seq, &[]).apply(&mut event);
+            assert_eq!((&event.what, event.masked), (&expected, 1));
+        }
+    }
+}
+
+#[test]
+fn redactions_are_bounded_and_duplicates_do_not_count() {
+    let (mut play, message) = with_message("secret");
+    redact(&mut play, "sam", redaction(message.seq, &[(0, 1); RANGES_MAX + 1]));
+    assert!(play.said.contains("ranges is over its limit of 16"), "{}", play.said);
+    for end in (1..).take(REDACTIONS_MAX) {
+        redact(&mut play, "sam", redaction(message.seq, &[(0, end)]));
+        redact(&mut play, "sam", redaction(message.seq, &[(0, end)]));
+        assert_eq!(play.said, "");
+    }
+    assert_eq!(play.session.seq().0, message.seq.0 + REDACTIONS_MAX as u64);
+    redact(&mut play, "sam", redaction(message.seq, &[]));
+    assert!(play.said.contains("redactions is over its limit of 100"), "{}", play.said);
+}
+
+#[test]
+fn a_customer_cannot_redact_and_nothing_is_appended_once_archiving_may_have_begun() {
+    let (mut play, message) = with_message("secret");
+    redact(&mut play, "customer", redaction(message.seq, &[]));
+    assert!(play.said.contains("may not"), "{}", play.said);
+    redact(&mut play, "sam", redaction(Seq(999), &[]));
+    assert!(play.said.contains("no such message"), "{}", play.said);
+    play.ask(play.by("eve"), Act::Conclude { disposition: None, note: None });
+    play.script("0:05 journals answer");
+    assert_eq!(play.session.phase(), Phase::Stopped);
+    redact(&mut play, "sam", redaction(message.seq, &[]));
+    assert!(play.said.contains("the interaction is over"), "{}", play.said);
+}

@@ -1,0 +1,46 @@
+//! Builds the redacted rows of a record, when it is first stored and when it is rewritten.
+
+use bytes::Bytes;
+
+use super::reading::record_part;
+use crate::session::redaction::Redactions;
+use crate::store::codec;
+use crate::store::journal::record::{RecordHead, rewrite_part};
+use crate::store::rows::{Mutation, ReadError, Rows};
+use crate::types::{JournalId, Seq};
+
+/// The bytes of event `seq` in a record.
+#[must_use]
+pub fn recorded_body(redactions: &Redactions, seq: Seq, body: Bytes) -> Bytes {
+    // An event was decoded when it was redacted, and every later release decodes it too.
+    let Some(mut event) = redactions.names(seq).then(|| codec::decode_event(seq, &body).ok()).flatten()
+    else {
+        return body;
+    };
+    redactions.apply(&mut event);
+    let mut redacted = Vec::with_capacity(body.len());
+    codec::encode_event(&event, &mut redacted);
+    redacted.into()
+}
+
+/// The write of the part that holds event `seq`; `None` if the record has no such event. The part is written
+/// even if it is unchanged, because an earlier attempt may have reached only one replica.
+///
+/// # Errors
+/// If the store does not respond or lacks a part.
+pub async fn rewritten_part(
+    rows: &dyn Rows,
+    (id, head): (&JournalId, &RecordHead),
+    (redactions, seq): (&Redactions, Seq),
+    stamp: i64,
+) -> Result<Option<Mutation>, ReadError> {
+    for part in 1..=head.parts {
+        let events = record_part(rows, id, part).await?;
+        if events.iter().any(|(own, _)| *own == seq) {
+            let events =
+                events.into_iter().map(|(own, body)| (own, recorded_body(redactions, own, body.into())));
+            return Ok(Some(rewrite_part(id, part, &events.collect::<Vec<_>>(), stamp)));
+        }
+    }
+    Ok(None)
+}

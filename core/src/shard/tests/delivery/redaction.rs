@@ -1,0 +1,111 @@
+//! Redactions through real workers: old events, pending deliveries, archiving and the rewrite of a record.
+
+use futures_util::future::join_all;
+
+use super::super::life::{Node, accepted, auditor, customer, live, session};
+use super::{WEBHOOK, World, accept, is_archived};
+use crate::session::Refusal;
+use crate::session::event::{CharRange, DeliveryReason, MessageRedacted};
+use crate::session::input::Act;
+use crate::shard::api::messaging::delivery::Outcome;
+use crate::shard::api::{Principal, Receipt, RequestError};
+use crate::store::journal::keys;
+use crate::store::reading;
+use crate::store::rows::Table;
+use crate::types::{Audience, JournalId, Seq, SessionId};
+
+async fn say(node: &Node, id: SessionId, text: &str) -> (u64, bool) {
+    accepted(&node.say(&customer(), id, (&format!("id-{}", text.len()), None, text)).await)
+}
+
+async fn redact(
+    (node, who): (&Node, &Principal),
+    id: SessionId,
+    seq: u64,
+    (start, end): (u32, u32),
+) -> Result<Receipt, RequestError> {
+    let redaction = MessageRedacted { seq: Seq(seq), ranges: vec![CharRange { start, end }] };
+    let act = Act::Redact { redaction, audience: Audience::All };
+    node.ask(who, id, (&format!("redact-{seq}-{start}"), None, act)).await
+}
+
+/// The text of an event, on which the owner and background readers must agree.
+async fn text(node: &Node, id: SessionId, seq: u64) -> String {
+    let page = node.router.page(auditor(), id, Seq(seq - 1), 1).await.unwrap();
+    let journal = node.router.journals().conversation(id).await.unwrap().unwrap();
+    assert_eq!(*page.events[0], journal.events[usize::try_from(seq).unwrap() - 1]);
+    page.events[0].what.redactable_text().unwrap().to_owned()
+}
+
+async fn record_contains(node: &Node, id: SessionId, text: &str) -> bool {
+    let partition = keys::journal(&JournalId::Session(id)).into();
+    let rows = reading::partition(&*node.store, Table::Records, partition, Default::default()).await.unwrap();
+    rows.iter().any(|row| String::from_utf8_lossy(&row.value).contains(text))
+}
+
+#[test]
+fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
+    let (world, id) = (World::new(), session(1));
+    world.receiver.respond(|_| Outcome::retry(DeliveryReason::Unavailable));
+    let (old, recent) = live(async {
+        let (node, _) = world.start(WEBHOOK).await;
+        accepted(&node.create(id).await);
+        let (old, _) = say(&node, id, "old secret").await;
+        // More than the owner keeps in memory.
+        for number in 0..80 {
+            accepted(&node.say(&customer(), id, (&format!("filler-{number}"), None, "filler")).await);
+        }
+        let (recent, _) = say(&node, id, "recent secret").await;
+        accepted(&redact((&node, &auditor()), id, old, (4, 10)).await);
+        assert_eq!(text(&node, id, old).await, "old ******");
+        assert_eq!(say(&node, id, "old secret").await, (old, true), "a retry is still recognized");
+        accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
+        accepted(&redact((&node, &auditor()), id, recent, (7, 13)).await);
+        assert_eq!(text(&node, id, recent).await, "recent ******");
+        assert!(!is_archived(&node, id).await);
+        (old, recent)
+    });
+    world.disk.kill();
+    world.receiver.respond(accept);
+    let before = world.receiver.calls().len();
+    live(async {
+        let (node, _) = world.start("").await;
+        world.until("the record", 500, async || is_archived(&node, id).await).await;
+        let texts = &world.receiver.texts()[before..];
+        assert_eq!((&texts[0][..], &texts[81][..]), ("old ******", "recent ******"));
+        assert_eq!(text(&node, id, old).await, "old ******");
+        assert!(
+            record_contains(&node, id, "recent ******").await && !record_contains(&node, id, "secret").await
+        );
+        assert_eq!(say(&node, id, "recent secret").await, (recent, true));
+    });
+}
+
+#[test]
+fn concurrent_rewrites_of_one_record_all_take_effect() {
+    let (world, id) = (World::new(), session(1));
+    let seq = live(async {
+        let (node, _) = world.start(WEBHOOK).await;
+        accepted(&node.create(id).await);
+        let (seq, _) = say(&node, id, "0123456789").await;
+        accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
+        world.until("the record", 500, async || is_archived(&node, id).await).await;
+        let (own, other) = (auditor(), Principal { units: vec!["other".into()], ..auditor() });
+        assert_eq!(redact((&node, &other), id, seq, (0, 9)).await, Err(Refusal::NoSession.into()));
+        assert_eq!(redact((&node, &customer()), id, seq, (0, 9)).await, Err(Refusal::NotAllowed.into()));
+        assert_eq!(redact((&node, &own), id, 999, (0, 9)).await, Err(Refusal::NoMessage.into()));
+        let all = join_all([0, 2, 4, 6].map(|at| redact((&node, &own), id, seq, (at, at + 1)))).await;
+        assert!(all.iter().all(Result::is_ok), "{all:?}");
+        seq
+    });
+    world.disk.kill();
+    live(async {
+        let (node, _) = world.start("").await;
+        assert_eq!(text(&node, id, seq).await, "*1*3*5*789");
+        accepted(&redact((&node, &auditor()), id, seq, (8, 10)).await);
+        assert!(
+            record_contains(&node, id, "*1*3*5*7**").await && !record_contains(&node, id, "012345").await
+        );
+        assert_eq!(say(&node, id, "0123456789").await, (seq, true));
+    });
+}
