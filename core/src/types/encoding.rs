@@ -67,3 +67,19 @@ macro_rules! lists_of_values {
 }
 
 lists_of_values!(ReservationId, Seq);
+
+/// The same between nodes.
+macro_rules! lists_of_ids {
+    ($($id:ty),+) => {$(
+        impl Field<Peer> for Vec<$id> {
+            fn put(&self, row: &mut Writer<'_, Peer>, key: u64) {
+                row.rows(key, self.iter(), |row, id| row.put(1, id));
+            }
+            fn get(row: &Fields<'_, Peer>, key: u64) -> Decoded<Self> {
+                row.rows(key, |row| row.get(1))
+            }
+        }
+    )+};
+}
+
+lists_of_ids!(super::ContactId, SessionId);
