@@ -27,7 +27,7 @@ export type MessagingEvent =
   | "resend_requested"
   | `attachment_${"pending" | "failed"}`
   | "reaction"
-  | `message_${"edited" | "deleted"}`
+  | `message_${"edited" | "deleted" | "redacted"}`
   | "opt_out_changed"
   | "superseded";
 

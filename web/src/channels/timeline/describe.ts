@@ -28,6 +28,7 @@ export function describeMessaging(event: Event, model: ConversationModel): strin
     case "delivery_target_added":
     case "delivery_target_removed":
     case "message_edited":
+    case "message_redacted":
     case "reaction":
     case "resend_requested":
     case "superseded":
