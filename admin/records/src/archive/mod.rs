@@ -1,0 +1,49 @@
+//! An archive is a directory of JSON Lines files with a manifest. `docs/administration/records.md` describes
+//! the format.
+
+mod line;
+mod manifest;
+mod readable;
+mod reader;
+mod writer;
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+pub use manifest::{FileName, Filter, Listed, Manifest, Origin};
+pub use readable::Render;
+pub use reader::{Archive, Damage, Entries, Located, read_conversations};
+pub use writer::ArchiveWriter;
+
+use crate::conversation::Invalid;
+
+/// Why an archive was not read or written.
+#[derive(Debug, thiserror::Error)]
+pub enum ArchiveError {
+    #[error("cannot {action} {}: {cause}", path.display())]
+    Io { action: &'static str, path: PathBuf, cause: io::Error },
+    /// The conversation was not written. The writer remains usable.
+    #[error(transparent)]
+    Invalid(#[from] Invalid),
+    #[error("{} is not an archive, because it has no manifest.json", .0.display())]
+    NoManifest(PathBuf),
+    #[error("the archive in {} is incomplete; finish it with `records export --resume`", .0.display())]
+    Incomplete(PathBuf),
+    #[error("{} is invalid: {why}", path.display())]
+    Manifest { path: PathBuf, why: String },
+    #[error("{} holds other files or an archive of other data; choose an empty directory", .0.display())]
+    Occupied(PathBuf),
+    #[error(transparent)]
+    Damaged(#[from] Damage),
+}
+
+/// Adds the action and the path to an I/O error.
+pub(crate) fn cannot(action: &'static str, path: &Path) -> impl FnOnce(io::Error) -> ArchiveError {
+    move |cause| ArchiveError::Io { action, path: path.to_owned(), cause }
+}
+
+/// Lowercase hexadecimal digits.
+pub(crate) fn hex(bytes: &[u8]) -> String {
+    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
+    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
+}

@@ -1,0 +1,224 @@
+//! Reads an archive one entry at a time. A damaged line costs only its own entry.
+
+use std::collections::VecDeque;
+use std::fs::File;
+use std::io::{self, BufRead as _, BufReader};
+use std::path::{Path, PathBuf};
+
+use sha2::{Digest as _, Sha256};
+
+use super::line::{self, LINE_BYTES, Part};
+use super::manifest::{FileName, Listed, MANIFEST, Manifest, UNFINISHED};
+use super::{ArchiveError, hex};
+use crate::conversation::{Conversation, Invalid};
+use crate::entry::{ENTRY_BYTES, Entry, Kind};
+
+const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
+/// Some Windows tools append it to a file.
+const END_OF_FILE: &[u8] = b"\x1a";
+
+/// A complete archive.
+pub struct Archive {
+    pub directory: PathBuf,
+    pub manifest: Manifest,
+}
+
+/// A line that cannot be used, or a problem with a whole file.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{file}{}: {why}", line.map(|line| format!(", line {line}")).unwrap_or_default())]
+pub struct Damage {
+    pub file: FileName,
+    pub line: Option<u64>,
+    pub why: String,
+}
+
+/// An entry and its first line.
+pub struct Located {
+    pub line: u64,
+    pub entry: Entry,
+}
+
+impl Archive {
+    /// Reads the manifest.
+    pub fn open(directory: &Path) -> Result<Self, ArchiveError> {
+        let directory = directory.to_owned();
+        match Manifest::read(&directory.join(MANIFEST))? {
+            Some(manifest) => Ok(Self { directory, manifest }),
+            None if directory.join(UNFINISHED).exists() => Err(ArchiveError::Incomplete(directory)),
+            None => Err(ArchiveError::NoManifest(directory)),
+        }
+    }
+
+    /// The entries of one of its files.
+    #[must_use]
+    pub fn entries(&self, listed: &Listed) -> Entries {
+        let mut entries = Entries {
+            listed: listed.clone(),
+            input: None,
+            line: 0,
+            started: None,
+            ready: VecDeque::new(),
+            complete: 0,
+            damaged: 0,
+            is_skipping: false,
+            checksum: Sha256::new(),
+        };
+        match open(&self.directory.join(listed.name.to_string())) {
+            Ok(input) => entries.input = Some(input),
+            Err(error) => entries.report(None, format!("the file cannot be read: {error}")),
+        }
+        entries
+    }
+}
+
+/// All conversations of an archive, in memory. Any damage is an error.
+pub fn read_conversations(directory: &Path) -> Result<Vec<Conversation>, ArchiveError> {
+    let (archive, mut conversations) = (Archive::open(directory)?, Vec::new());
+    for located in archive.manifest.files.iter().flat_map(|file| archive.entries(file)) {
+        let entry = located?.entry;
+        if entry.kind == Kind::Conversation {
+            conversations.push(Conversation::decode(&entry.body().map_err(Invalid::from)?)?);
+        }
+    }
+    Ok(conversations)
+}
+
+fn open(path: &Path) -> io::Result<BufReader<File>> {
+    let mut input = BufReader::with_capacity(64 << 10, File::open(path)?);
+    if let [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [b'{', 0, ..] | [0, b'{', ..] = input.fill_buf()? {
+        return Err(io::Error::other("it was converted to UTF-16; use the original, or save it as UTF-8"));
+    }
+    Ok(input)
+}
+
+/// The entries of a file, and its damage, in the order of the lines.
+pub struct Entries {
+    listed: Listed,
+    /// `None` after the end.
+    input: Option<BufReader<File>>,
+    line: u64,
+    /// An entry that lacks further parts, and the number of its latest part.
+    started: Option<(Located, u32)>,
+    ready: VecDeque<Result<Located, Damage>>,
+    complete: u64,
+    damaged: u64,
+    /// Whether the remaining parts of a damaged entry may follow.
+    is_skipping: bool,
+    checksum: Sha256,
+}
+
+impl Iterator for Entries {
+    type Item = Result<Located, Damage>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        while self.ready.is_empty() {
+            match read_line(self.input.as_mut()?) {
+                Ok(Some(line)) => self.accept(&line),
+                Ok(None) => self.end(),
+                Err(error) => {
+                    self.input = None;
+                    self.report(None, format!("the file cannot be read after line {}: {error}", self.line));
+                }
+            }
+        }
+        self.ready.pop_front()
+    }
+}
+
+impl Entries {
+    fn accept(&mut self, line: &[u8]) {
+        self.line += 1;
+        if line.len() > LINE_BYTES {
+            return self.skip(format!("the line is longer than {} MiB", LINE_BYTES >> 20));
+        }
+        let line = line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line);
+        let line = line.strip_suffix(END_OF_FILE).unwrap_or(line).trim_ascii();
+        if line.is_empty() {
+            return;
+        }
+        match line::parse(line) {
+            Ok((entry, part, checksum)) => {
+                self.checksum.update(checksum);
+                self.assemble(entry, part);
+            }
+            Err(why) => self.skip(why),
+        }
+    }
+
+    fn assemble(&mut self, entry: Entry, part: Part) {
+        let continues = |(first, latest): &mut (Located, u32)| {
+            (first.entry.kind, &first.entry.id, latest.checked_add(1))
+                == (entry.kind, &entry.id, Some(part.number))
+        };
+        let located = if let Some((mut located, _)) = self.started.take_if(continues) {
+            located.entry.data.extend(entry.data);
+            located
+        } else if part.number == 1 {
+            self.abandon_started();
+            Located { line: self.line, entry }
+        } else if self.is_skipping {
+            return;
+        } else {
+            return self.skip(format!("the line before this part of {} is missing", entry.id.escape_debug()));
+        };
+        self.is_skipping = false;
+        if located.entry.data.len() > ENTRY_BYTES {
+            self.skip(format!("the entry is larger than {} MiB", ENTRY_BYTES >> 20));
+        } else if part.is_last {
+            self.complete += 1;
+            self.ready.push_back(Ok(located));
+        } else {
+            self.started = Some((located, part.number));
+        }
+    }
+
+    /// Reports the current line, and drops the entry that it may belong to.
+    fn skip(&mut self, why: String) {
+        (self.started, self.is_skipping) = (None, true);
+        self.report(Some(self.line), why);
+    }
+
+    fn abandon_started(&mut self) {
+        if let Some((Located { line, entry }, _)) = self.started.take() {
+            self.report(Some(line), format!("the last part of {} is missing", entry.id.escape_debug()));
+        }
+    }
+
+    fn end(&mut self) {
+        self.input = None;
+        self.abandon_started();
+        let (found, expected) = (self.complete + self.damaged, self.listed.entries);
+        if found < expected || self.complete > expected {
+            self.report(None, format!("the file has {found} entries, but the manifest lists {expected}"));
+        } else if self.damaged == 0 && hex(&self.checksum.clone().finalize()) != self.listed.checksum {
+            self.report(None, "the file's lines differ from those that the manifest lists".to_owned());
+        }
+    }
+
+    fn report(&mut self, line: Option<u64>, why: String) {
+        self.damaged += 1;
+        self.ready.push_back(Err(Damage { file: self.listed.name, line, why }));
+    }
+}
+
+/// The next line without its ending, which is LF, CRLF or CR. Of an overlong line it keeps only enough to show
+/// that.
+fn read_line(input: &mut BufReader<File>) -> io::Result<Option<Vec<u8>>> {
+    let mut line = Vec::new();
+    loop {
+        let buffered = input.fill_buf()?;
+        if buffered.is_empty() {
+            return Ok((!line.is_empty()).then_some(line));
+        }
+        let end = buffered.iter().position(|byte| matches!(byte, b'\n' | b'\r'));
+        let (length, ending) = (end.unwrap_or(buffered.len()), end.map(|end| buffered[end]));
+        line.extend_from_slice(&buffered[..length.min(LINE_BYTES + 1 - line.len())]);
+        input.consume(length + usize::from(end.is_some()));
+        if ending == Some(b'\r') && input.fill_buf()?.first() == Some(&b'\n') {
+            input.consume(1);
+        }
+        if ending.is_some() {
+            return Ok(Some(line));
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! The data of each kind of entry. The field numbers are part of the archive format.
+
+use holdfast_core::codec::Row;
+use holdfast_core::contact::{Link, Note, Profile};
+use holdfast_core::store::addresses::StoredFlags;
+use holdfast_core::types::{JournalId, Time};
+
+use crate::entry::Stored;
+
+/// An archived conversation or working day.
+#[derive(Clone, Row)]
+pub(crate) struct JournalBody {
+    #[store(1)]
+    pub id: JournalId,
+    /// From event 1, without gaps.
+    #[store(2)]
+    pub events: Vec<StoredEvent>,
+    #[store(3)]
+    pub link: Option<Link>,
+    /// Whether a conversation without a link is identified by its attributes.
+    #[store(4)]
+    pub identify: bool,
+    /// The opt-outs and blocks of the customer's channel addresses.
+    #[store(5)]
+    pub flags: Vec<AddressFlags>,
+    /// The ids of the files whose bytes the archive holds.
+    #[store(6)]
+    pub files: Vec<String>,
+}
+
+impl JournalBody {
+    /// A journal with nothing but its events.
+    pub fn new(id: JournalId, events: Vec<StoredEvent>) -> Self {
+        Self { id, events, link: None, identify: false, flags: Vec::new(), files: Vec::new() }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Row)]
+pub(crate) struct StoredEvent {
+    #[store(1)]
+    pub bytes: Stored,
+}
+
+impl From<Vec<u8>> for StoredEvent {
+    fn from(bytes: Vec<u8>) -> Self {
+        Self { bytes: Stored(bytes) }
+    }
+}
+
+#[derive(Clone, Row)]
+pub(crate) struct AddressFlags {
+    #[store(1)]
+    pub channel: String,
+    /// The normalized address.
+    #[store(2)]
+    pub address: String,
+    #[store(3)]
+    pub flags: StoredFlags,
+}
+
+/// A profile and its notes. A contact that was merged has an entry of its own.
+#[derive(Clone, Row)]
+pub(crate) struct ContactBody {
+    #[store(1)]
+    pub profile: Profile,
+    /// The last change, from which `contacts_keep` counts.
+    #[store(2)]
+    pub changed: Time,
+    #[store(3)]
+    pub notes: Vec<Note>,
+}

@@ -1,0 +1,151 @@
+//! Finished journals as they come from outside: decoded, checked and replayed before anything is stored.
+
+use holdfast_core::agent::AgentDay;
+use holdfast_core::agent::event::AgentEventKind;
+use holdfast_core::codec::{DecodeError, Decoded};
+use holdfast_core::limits;
+use holdfast_core::session::event::{Event, EventKind};
+use holdfast_core::session::{Phase, Session};
+use holdfast_core::store::codec::{
+    decode_agent_event, decode_event, encode_agent, encode_event, encode_session,
+};
+use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
+
+use crate::body::{JournalBody, StoredEvent};
+use crate::entry::{ENTRY_BYTES, Entry, Kind};
+
+/// The start of 1995. An earlier time is a conversion error.
+const EARLIEST: Time = Time(788_918_400_000);
+/// The start of 2200.
+const LATEST: Time = Time(7_258_118_400_000);
+/// The longest journal, in milliseconds: five years. Statistics have rows for each quarter hour of it.
+const LONGEST: u64 = 5 * 366 * 86_400_000;
+/// The most bytes of a journal's state, which is stored in one row.
+const STATE_BYTES: usize = 1 << 20;
+/// Events between two checks of the state's size, which also bound the time that a replay takes.
+const STATE_CHECK_EVERY: u64 = 1_024;
+/// The most bytes of a name that becomes part of a key.
+const NAME_BYTES: usize = 256;
+/// The most attributes of a conversation. Each gets a row in a list.
+const ATTRIBUTES: usize = 256;
+
+/// A finished conversation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Conversation {
+    pub id: SessionId,
+    /// Numbered from 1, with `Created` first and a `Stopped`. An empty unit stands for that of the service.
+    pub events: Vec<Event>,
+}
+
+/// Why a journal cannot be imported.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Invalid {
+    #[error("its data cannot be decoded: {0}")]
+    Data(#[from] DecodeError),
+    #[error("event {0} cannot be decoded: {1}")]
+    Event(Seq, DecodeError),
+    #[error("event {0} is out of order; events must be numbered from 1 without gaps")]
+    Order(Seq),
+    #[error("it must begin with its creation, and have only one")]
+    Beginning,
+    #[error("it has not ended")]
+    Unfinished,
+    #[error("the time of event {0} must be in 1995 or later, and within five years of the first event")]
+    Time(Seq),
+    #[error("event {0} is larger than {limit} KiB", limit = limits::EVENT_BYTES >> 10)]
+    LargeEvent(Seq),
+    #[error("it is larger than {} MiB", ENTRY_BYTES >> 20)]
+    Large,
+    #[error("it has too many parties, attributes or userdata, or a name that is too long")]
+    State,
+    #[error("its data belongs to another kind of entry")]
+    Kind,
+}
+
+impl Conversation {
+    pub(crate) fn decode(body: &JournalBody) -> Result<Self, Invalid> {
+        let JournalId::Session(id) = body.id else { return Err(Invalid::Kind) };
+        Ok(Self { id, events: decode_all(&body.events, decode_event).collect::<Result<_, _>>()? })
+    }
+
+    /// The entry of a conversation from another system.
+    pub(crate) fn to_entry(&self) -> Result<Entry, Invalid> {
+        self.replay()?;
+        let events = self.events.iter().map(encode).collect::<Result<_, _>>()?;
+        let body = JournalBody { identify: true, ..JournalBody::new(JournalId::Session(self.id), events) };
+        let entry = Entry::new(Kind::Conversation, self.id, &body);
+        if entry.data.len() > ENTRY_BYTES { Err(Invalid::Large) } else { Ok(entry) }
+    }
+
+    /// The final state, and its stored form.
+    pub(crate) fn replay(&self) -> Result<(Session, Vec<u8>), Invalid> {
+        let (mut session, mut state) = (Session::new(self.id), Vec::new());
+        for event in &self.events {
+            if event.seq != session.seq().next() {
+                return Err(Invalid::Order(event.seq));
+            }
+            if matches!(event.what, EventKind::Created(_)) != (event.seq == Seq(1)) {
+                return Err(Invalid::Beginning);
+            }
+            session.apply(event);
+            check_time(event.seq, event.at, session.born_at())?;
+            if event.seq.0.is_multiple_of(STATE_CHECK_EVERY) || event.seq.0 == self.events.len() as u64 {
+                state = bounded(|out| encode_session(&session, out))?;
+            }
+        }
+        let head = session.head();
+        if head.contact.len() > ATTRIBUTES || head.agents.iter().any(|agent| agent.0.len() > NAME_BYTES) {
+            return Err(Invalid::State);
+        }
+        if session.phase() == Phase::Stopped { Ok((session, state)) } else { Err(Invalid::Unfinished) }
+    }
+}
+
+/// The final state of a working day.
+pub(crate) fn replay_day(agent: &AgentId, run: u32, events: &[StoredEvent]) -> Result<AgentDay, Invalid> {
+    let mut day = AgentDay::new(agent.clone(), run);
+    for event in decode_all(events, decode_agent_event) {
+        let event = event?;
+        let opens = matches!(event.what, AgentEventKind::Opened { .. });
+        day.apply(&event);
+        if opens != (event.seq == Seq(1)) || day.agent() != agent || run == 0 {
+            return Err(Invalid::Beginning);
+        }
+        check_time(event.seq, event.at, day.saved().opened_at)?;
+        if event.seq.0.is_multiple_of(STATE_CHECK_EVERY) || event.seq.0 == events.len() as u64 {
+            bounded(|out| encode_agent(&day, out))?;
+        }
+    }
+    if day.ended().is_some() { Ok(day) } else { Err(Invalid::Unfinished) }
+}
+
+/// Decodes stored events one at a time.
+pub(crate) fn decode_all<E>(
+    events: &[StoredEvent],
+    decode: fn(Seq, &[u8]) -> Decoded<E>,
+) -> impl Iterator<Item = Result<E, Invalid>> {
+    events.iter().zip((1..).map(Seq)).map(move |(event, seq)| {
+        if event.bytes.0.len() > limits::EVENT_BYTES {
+            return Err(Invalid::LargeEvent(seq));
+        }
+        decode(seq, &event.bytes.0).map_err(|error| Invalid::Event(seq, error))
+    })
+}
+
+/// The stored form of an event.
+pub(crate) fn encode(event: &Event) -> Result<StoredEvent, Invalid> {
+    let mut bytes = Vec::new();
+    encode_event(event, &mut bytes);
+    if bytes.len() > limits::EVENT_BYTES { Err(Invalid::LargeEvent(event.seq)) } else { Ok(bytes.into()) }
+}
+
+fn check_time(seq: Seq, at: Time, first: Time) -> Result<(), Invalid> {
+    let is_valid = (EARLIEST..LATEST).contains(&at) && at.0.abs_diff(first.0) <= LONGEST;
+    if is_valid { Ok(()) } else { Err(Invalid::Time(seq)) }
+}
+
+fn bounded(encode: impl FnOnce(&mut Vec<u8>)) -> Result<Vec<u8>, Invalid> {
+    let mut state = Vec::new();
+    encode(&mut state);
+    if state.len() > STATE_BYTES { Err(Invalid::State) } else { Ok(state) }
+}

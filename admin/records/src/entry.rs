@@ -1,0 +1,144 @@
+//! The unit of export and import, and the sections that group entries.
+
+use holdfast_core::codec::{Decoded, Field, Fields, Row, Store, Writer};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// The most bytes of an entry's data. Reports and search read no larger journal either.
+pub const ENTRY_BYTES: usize = 32 << 20;
+
+const VERSION: u8 = 1;
+
+/// What an entry holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = ArchiveEntryKind)]
+pub enum Kind {
+    Hold,
+    Person,
+    Password,
+    Contact,
+    Item,
+    Conversation,
+    AgentDay,
+    Erased,
+    Erasure,
+    Audit,
+}
+
+impl Kind {
+    /// Its name for people, in the singular and the plural.
+    #[must_use]
+    pub const fn names(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Hold => ("legal hold", "Legal holds"),
+            Self::Person => ("single sign-on account", "Single sign-on accounts"),
+            Self::Password => ("password", "Changed passwords"),
+            Self::Contact => ("contact", "Contacts"),
+            Self::Item => ("contact item", "Contact items"),
+            Self::Conversation => ("conversation", "Conversations"),
+            Self::AgentDay => ("working day", "Agents' working days"),
+            Self::Erased => ("erased journal", "Erased journals"),
+            Self::Erasure => ("erasure request", "Erasure requests"),
+            Self::Audit => ("audit entry", "Audit entries"),
+        }
+    }
+}
+
+/// One conversation, contact or other record.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = ArchiveEntry)]
+pub struct Entry {
+    pub kind: Kind,
+    /// Names the entry in messages.
+    pub id: String,
+    /// Its stored form, in Base64.
+    #[serde(with = "base64_text")]
+    #[schema(value_type = String)]
+    pub data: Vec<u8>,
+}
+
+impl Entry {
+    pub(crate) fn new(kind: Kind, id: impl ToString, body: &impl Row<Store>) -> Self {
+        let mut data = Vec::new();
+        Writer::<Store>::row(VERSION, &mut data, |row| row.flatten(body));
+        Self { kind, id: id.to_string(), data }
+    }
+
+    pub(crate) fn body<T: Row<Store>>(&self) -> Decoded<T> {
+        Fields::<Store>::read(VERSION, &self.data)?.flatten()
+    }
+}
+
+/// The parts of an archive, in the order of import: each may refer to those before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = ArchiveSection)]
+pub enum Section {
+    Holds,
+    Accounts,
+    Contacts,
+    Items,
+    Conversations,
+    AgentDays,
+    Erasures,
+    Audit,
+}
+
+impl Section {
+    /// In the order of import. An export takes the reverse order, so that it includes the contact of every
+    /// conversation that ended while it ran.
+    pub const ALL: [Self; 8] = [
+        Self::Holds,
+        Self::Accounts,
+        Self::Contacts,
+        Self::Items,
+        Self::Conversations,
+        Self::AgentDays,
+        Self::Erasures,
+        Self::Audit,
+    ];
+
+    /// Its name in the API and in file names.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Holds => "holds",
+            Self::Accounts => "accounts",
+            Self::Contacts => "contacts",
+            Self::Items => "items",
+            Self::Conversations => "conversations",
+            Self::AgentDays => "agent-days",
+            Self::Erasures => "erasures",
+            Self::Audit => "audit",
+        }
+    }
+}
+
+/// A value in its stored form, which an entry carries unchanged.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct Stored(pub Vec<u8>);
+
+impl Field<Store> for Stored {
+    fn put(&self, row: &mut Writer<'_, Store>, key: u64) {
+        row.bytes(key, &self.0);
+    }
+
+    fn get(row: &Fields<'_, Store>, key: u64) -> Decoded<Self> {
+        row.bytes(key).map(|bytes| Self(bytes.to_vec()))
+    }
+}
+
+mod base64_text {
+    use base64::Engine as _;
+    use base64::engine::general_purpose::STANDARD;
+    use serde::{Deserialize as _, Deserializer, Serializer, de};
+
+    pub fn serialize<S: Serializer>(data: &[u8], to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_str(&STANDARD.encode(data))
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<u8>, D::Error> {
+        STANDARD.decode(String::deserialize(from)?).map_err(|_| de::Error::custom("must be Base64"))
+    }
+}
