@@ -65,11 +65,22 @@ pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
 
 /// The staff listener: agents, supervisors, integrations. `frame_ancestors` may embed the desk.
 pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>, frame_ancestors: &[String]) -> Router {
-    let routes = openapi::documented(Surface::Staff);
-    let enforce = middleware::from_fn_with_state(Arc::clone(&shared), auth::access::guard::enforce);
-    let routes = routes.route_layer(enforce);
+    let routes = authenticated(openapi::documented(Surface::Staff), &shared);
     let routes = routes.merge(pages::staff(frame_ancestors)).fallback(no_route);
     around(routes, Surface::Staff, shared).layer(Extension(router))
+}
+
+/// The admin API of the ops listener.
+pub fn admin(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
+    let routes = authenticated(openapi::admin_on_ops(), &shared).fallback(no_route);
+    http::layers::around_ops(routes, shared).layer(Extension(router))
+}
+
+/// Authenticates the caller, and then requires the role admin for the admin API.
+fn authenticated(routes: Router<Arc<ApiState>>, shared: &Arc<ApiState>) -> Router<Arc<ApiState>> {
+    routes
+        .route_layer(middleware::from_fn_with_state(Arc::clone(shared), staff::admin::guard::require_admin))
+        .route_layer(middleware::from_fn_with_state(Arc::clone(shared), auth::access::guard::enforce))
 }
 
 async fn no_route() -> Problem {

@@ -5,16 +5,20 @@ use std::sync::Arc;
 use axum::http::{StatusCode, header};
 use axum::routing::get;
 use axum::{Extension, Router, middleware};
-use utoipa::PartialSchema as _;
 use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn, PathItem};
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::{Content, InfoBuilder, OpenApi, Paths, Ref, RefOr, Response};
+use utoipa::{PartialSchema as _, ToSchema as _};
 use utoipa_axum::router::OpenApiRouter;
 
 use super::http::layers::Surface;
 use super::http::params::{Known, report_ignored};
 use super::{ApiState, acts, api, staff};
 use crate::json::content;
+use crate::json::errors::ProblemJson;
+
+/// The name of this API's error schema in the ops listener's document, which has another `Problem`.
+const OPS_PROBLEM: &str = "AdminProblem";
 
 /// A listener's API routes and their document.
 pub(super) fn api(surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
@@ -40,11 +44,30 @@ pub fn documented(surface: Surface) -> Router<Arc<ApiState>> {
     let json = |text: Arc<str>| {
         get(move || async move { ([(header::CONTENT_TYPE, "application/json")], text.to_string()) })
     };
-    router
-        .layer(middleware::from_fn(report_ignored))
-        .layer(Extension(Arc::new(query_parameters(&document))))
+    check_parameters(router, &document)
         .route("/openapi.json", json(text))
         .route("/content.schema.json", json(schema))
+}
+
+/// The admin routes of the ops listener: those of the staff listener, and its own.
+pub(super) fn admin_on_ops() -> Router<Arc<ApiState>> {
+    let (router, document) = staff::admin::routes().merge(staff::admin::ops_routes()).split_for_parts();
+    check_parameters(router, &document)
+}
+
+/// The description of the admin routes that only the ops listener serves, to be merged into its document.
+#[must_use]
+pub fn ops_only() -> OpenApi {
+    let mut document = staff::admin::ops_routes().into_openapi();
+    complete_all(&mut document, OPS_PROBLEM);
+    let mut schemas = vec![(OPS_PROBLEM.to_owned(), ProblemJson::schema())];
+    ProblemJson::schemas(&mut schemas);
+    document.components.get_or_insert_default().schemas.extend(schemas);
+    document
+}
+
+fn check_parameters(router: Router<Arc<ApiState>>, document: &OpenApi) -> Router<Arc<ApiState>> {
+    router.layer(middleware::from_fn(report_ignored)).layer(Extension(Arc::new(query_parameters(document))))
 }
 
 /// The query parameters of every `GET` route, for detecting misspelled ones.
@@ -70,14 +93,19 @@ where
     let mut head = OpenApi::new(info.description(Some(description)).build(), Paths::new());
     head.components.get_or_insert_default().add_security_scheme("bearer", bearer);
     let (router, mut document) = OpenApiRouter::with_openapi(head).merge(routes).split_for_parts();
-    for (path, PathItem { get, put, post, delete, patch, .. }) in &mut document.paths.paths {
-        [get, put, post, delete, patch].into_iter().flatten().for_each(|operation| complete(path, operation));
-    }
+    complete_all(&mut document, "Problem");
     (router, document)
 }
 
+fn complete_all(document: &mut OpenApi, problem: &str) {
+    for (path, PathItem { get, put, post, delete, patch, .. }) in &mut document.paths.paths {
+        let operations = [get, put, post, delete, patch].into_iter().flatten();
+        operations.for_each(|operation| complete(path, operation, problem));
+    }
+}
+
 /// Adds the defaults that [`super::resource`] lists.
-fn complete(path: &str, operation: &mut Operation) {
+fn complete(path: &str, operation: &mut Operation, problem: &str) {
     let is_open = operation.security == Some(vec![SecurityRequirement::default()]);
     operation.security = (!is_open).then(|| vec![SecurityRequirement::new("bearer", [""; 0])]);
     for (index, name) in path.split(['{', '}']).skip(1).step_by(2).enumerate() {
@@ -96,7 +124,7 @@ fn complete(path: &str, operation: &mut Operation) {
         }
         // The response to an unsatisfiable range is empty.
         if status.is_none_or(|status| status.as_u16() >= 400 && status != StatusCode::RANGE_NOT_SATISFIABLE) {
-            let problem = Content::new(Some(Ref::from_schema_name("Problem")));
+            let problem = Content::new(Some(Ref::from_schema_name(problem)));
             response.content.insert("application/problem+json".into(), RefOr::T(problem));
         }
     }

@@ -4,6 +4,7 @@
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use holdfast_audit::AuditLog;
 use tokio_util::sync::CancellationToken;
 
 use super::auth::attempts::Attempts;
@@ -19,12 +20,13 @@ use super::responses::Latest;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
 use crate::files::Files;
+use crate::json::errors::{Code, Problem};
 use crate::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
     QUIET_LONGEST,
 };
 use crate::outbound::channels::Channels;
-use crate::runtime::{Runtime, watch};
+use crate::runtime::{Runtime, oneshot, watch};
 use crate::shard::api::SessionRouter;
 use crate::types::{MessageId, PartyId, SessionId, Time};
 
@@ -81,6 +83,8 @@ pub struct ApiState {
     pub reporting: Reporting,
     /// On a node, its search index and those of its peers.
     pub indexes: Indexes,
+    /// On a node, the stored audit log.
+    pub audit_log: OnceLock<AuditLog>,
     audit: Audit,
 }
 
@@ -117,6 +121,7 @@ impl ApiState {
             channels: OnceLock::new(),
             reporting: Reporting::default(),
             indexes: Indexes::default(),
+            audit_log: OnceLock::new(),
             audit,
         })
     }
@@ -124,6 +129,17 @@ impl ApiState {
     /// Writes an audit line.
     pub fn audit(&self, who: String, what: &'static str, whom: String, allowed: bool) {
         (self.audit)(AuditLine { who, what, whom, allowed });
+    }
+
+    /// Runs CPU-heavy or blocking work on another thread, so that it does not delay chats. The work continues if
+    /// the client disconnects, so a permit that bounds it must be moved into it.
+    pub async fn blocking<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, Problem> {
+        let (sender, result) = oneshot::channel();
+        self.runtime.beside(Box::new(move || drop(sender.send(work()))));
+        result.await.map_err(|_| Code::Internal.into())
     }
 
     /// An id for a request whose client gave none: its repeats are new requests.

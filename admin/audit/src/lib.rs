@@ -1,1 +1,41 @@
-//! Holdfast's stored audit log.
+//! Holdfast's stored audit log: who did what to which object, and how it ended.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `entry` | What is recorded, and its stored form |
+//! | `layout` | The partitions and keys of the table `audit` |
+//! | `queue` | The entries that a node has not stored yet; pure |
+//! | `log` | A node's writer, [`AuditLog`] |
+//! | `query` | Filtered pages, newest first |
+//! | `maintenance` | Expiry, and restoring exported entries |
+
+use holdfast_core::codec;
+
+mod entry;
+mod layout;
+mod log;
+mod maintenance;
+mod query;
+mod queue;
+
+pub use entry::{Class, Entry, Event, Outcome};
+pub use log::{AuditLog, Change};
+pub use maintenance::{contains, expire, restore};
+pub use query::{Cursor, Filter, Page, SCANNED_PARTITIONS, SCANNED_ROWS, query};
+pub use queue::QUEUE_ENTRIES;
+
+use holdfast_core::store::rows::{ReadError, WriteError};
+
+/// Why the log was not read or written. A later attempt may succeed.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum StoreError {
+    /// A read failed.
+    #[error(transparent)]
+    Read(#[from] ReadError),
+    /// A write was rejected, or its outcome is unknown.
+    #[error(transparent)]
+    Write(#[from] WriteError),
+    /// The store did not respond in time.
+    #[error("the store did not respond in time")]
+    Timeout,
+}

@@ -1,5 +1,6 @@
 //! Extractors: the verified caller of a request. A handler that takes one cannot be reached without it.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, RawPathParams};
@@ -10,6 +11,8 @@ use super::token::Claim;
 use super::{bearer, keys};
 use crate::center::{Agent, Center, StaffRole};
 use crate::edge::ApiState;
+use crate::edge::http::Address;
+use crate::edge::http::layers::REQUEST_ID;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::shard::api::{Principal, StaffRouter};
@@ -119,6 +122,46 @@ pub struct Staff {
     pub renewal: Option<Renewal>,
     /// For checking later that the caller still has these rights.
     pub grant: Grant,
+    /// For audit entries.
+    pub origin: Origin,
+}
+
+/// Where a request came from, for audit entries.
+#[derive(Clone, Debug, Default)]
+pub struct Origin {
+    /// The client's address.
+    pub address: Option<IpAddr>,
+    request_id: String,
+}
+
+impl Origin {
+    /// The origin of this request.
+    #[must_use]
+    pub fn of(parts: &Parts, shared: &ApiState) -> Self {
+        let request_id = parts.headers.get(REQUEST_ID).and_then(|id| id.to_str().ok()).unwrap_or_default();
+        Self { address: Address::of(parts, shared).0, request_id: request_id.to_owned() }
+    }
+
+    /// An action of this request, for the audit log.
+    #[must_use]
+    pub fn event(&self, actor: impl Into<String>, action: &'static str) -> holdfast_audit::Event {
+        let (address, request_id) = (self.address, self.request_id.clone());
+        holdfast_audit::Event { address, request_id, ..holdfast_audit::Event::new(actor, action) }
+    }
+
+    /// The same for a client that is not authenticated.
+    #[must_use]
+    pub fn anonymous(&self, action: &'static str) -> holdfast_audit::Event {
+        self.event("anonymous", action)
+    }
+}
+
+impl FromRequestParts<Arc<ApiState>> for Origin {
+    type Rejection = std::convert::Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Self::Rejection> {
+        Ok(Self::of(parts, shared))
+    }
 }
 
 /// What a token of staff rests on, beside who has it.
@@ -182,6 +225,12 @@ impl Staff {
         }
     }
 
+    /// An action of this caller, for the audit log.
+    #[must_use]
+    pub fn event(&self, action: &'static str) -> holdfast_audit::Event {
+        self.origin.event(self.name(), action)
+    }
+
     /// The name for audit lines.
     #[must_use]
     pub fn name(&self) -> String {
@@ -208,16 +257,16 @@ impl FromRequestParts<Arc<ApiState>> for Staff {
 /// The staff member or integration that sent a request.
 pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Code> {
     let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-    let found = by_token(token, shared);
+    let mut found = by_token(token, shared);
     // A user whose first single sign-on has just happened on another node may not be known here yet.
     if found.as_ref().err() == Some(&Code::TokenExpired)
         && !shared.router.center().sign_in.is_empty()
         && let Some(router) = parts.extensions.get::<Arc<dyn StaffRouter>>()
     {
         router.look_for_center().await;
-        return by_token(token, shared);
+        found = by_token(token, shared);
     }
-    found
+    Ok(Staff { origin: Origin::of(parts, shared), ..found? })
 }
 
 /// The staff member or integration that a token or API key authenticates. The ops listener uses this too.
@@ -228,7 +277,14 @@ pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
         let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
         let who = holder.who(shared).ok_or(Code::TokenInvalid)?;
         let grant = Grant::new(holder, &who, None);
-        return Ok(Staff { who, device: None, expires: None, renewal: None, grant });
+        return Ok(Staff {
+            who,
+            device: None,
+            expires: None,
+            renewal: None,
+            grant,
+            origin: Origin::default(),
+        });
     }
     let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
     let Claim::Staff { agent, device, password, until } = claim else {
@@ -238,7 +294,14 @@ pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     let holder = Holder::Agent { agent, device: device.clone(), renewal };
     let who = holder.who(shared).ok_or(Code::TokenExpired)?;
     let grant = Grant::new(holder, &who, Some(expires));
-    Ok(Staff { who, device: Some(device), expires: Some(expires), renewal: Some(renewal), grant })
+    Ok(Staff {
+        who,
+        device: Some(device),
+        expires: Some(expires),
+        renewal: Some(renewal),
+        grant,
+        origin: Origin::default(),
+    })
 }
 
 /// A mark of an identity provider, so that taking it out of the configuration ends the tokens that it gave.

@@ -20,8 +20,16 @@ impl FromRequestParts<Arc<ApiState>> for Address {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Infallible> {
+        Ok(Self::of(parts, shared))
+    }
+}
+
+impl Address {
+    /// The address of this request's client.
+    #[must_use]
+    pub fn of(parts: &Parts, shared: &ApiState) -> Self {
         let peer = parts.extensions.get::<ConnectInfo<SocketAddr>>().map(|ConnectInfo(peer)| peer.ip());
-        Ok(Self(peer.map(|peer| shared.proxies.client(peer, &parts.headers))))
+        Self(peer.map(|peer| shared.proxies.client(peer, &parts.headers)))
     }
 }
 

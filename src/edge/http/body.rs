@@ -18,25 +18,28 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
-        let json = is_json(request.headers());
-        let bytes = buffer::read(request.into_body(), WIRE_BYTES).await?;
-        if bytes.is_empty() {
-            return parse(b"{}").map(Self);
-        }
-        if !json {
-            return Err(Code::MediaType.into());
-        }
-        // Programs that read a file send it as it was saved.
-        if bytes.starts_with(b"\xef\xbb\xbf")
-            || bytes.starts_with(b"\xff\xfe")
-            || bytes.starts_with(b"\xfe\xff")
-        {
-            let text = encoding::text(&bytes)
-                .map_err(|why| Problem { detail: why.to_string().into(), ..Code::MalformedUtf8.into() })?;
-            return parse(text.as_bytes()).map(Self);
-        }
-        parse(&bytes).map(Self)
+        read_json(request, WIRE_BYTES).await.map(Self)
     }
+}
+
+/// Reads a JSON body of at most `limit` bytes.
+pub async fn read_json<T: DeserializeOwned>(request: Request, limit: usize) -> Result<T, Problem> {
+    let json = is_json(request.headers());
+    let bytes = buffer::read(request.into_body(), limit).await?;
+    if bytes.is_empty() {
+        return parse(b"{}");
+    }
+    if !json {
+        return Err(Code::MediaType.into());
+    }
+    // Programs that read a file send it as it was saved.
+    if bytes.starts_with(b"\xef\xbb\xbf") || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff")
+    {
+        let text = encoding::text(&bytes)
+            .map_err(|why| Problem { detail: why.to_string().into(), ..Code::MalformedUtf8.into() })?;
+        return parse(text.as_bytes());
+    }
+    parse(&bytes)
 }
 
 /// Reads JSON, or says what is wrong where.

@@ -43,14 +43,27 @@ impl Surface {
 
 /// Puts the layers around a listener's routes.
 pub fn around(router: Router<Arc<ApiState>>, surface: Surface, shared: Arc<ApiState>) -> Router {
-    let router = router
-        .method_not_allowed_fallback(|| async { Problem::from(Code::WrongMethod) })
-        .layer(DefaultBodyLimit::max(WIRE_BYTES))
-        .layer(middleware::from_fn_with_state(Arc::clone(&shared), refuse_adrift))
-        .layer(CatchPanicLayer::custom(panicked))
+    let router = guarded(router, &shared)
         .layer(middleware::from_fn_with_state((Arc::clone(&shared), surface), observe));
     let router = if surface == Surface::Public { router.layer(cors()) } else { router };
     router.with_state(shared)
+}
+
+/// The same for routes that the ops listener passes on. That listener sets request ids and counts requests.
+pub fn around_ops(router: Router<Arc<ApiState>>, shared: Arc<ApiState>) -> Router {
+    let secure = |mut response: Response| async move {
+        add_security_headers(response.headers_mut());
+        response
+    };
+    guarded(router, &shared).layer(middleware::map_response(secure)).with_state(shared)
+}
+
+fn guarded(router: Router<Arc<ApiState>>, shared: &Arc<ApiState>) -> Router<Arc<ApiState>> {
+    router
+        .method_not_allowed_fallback(|| async { Problem::from(Code::WrongMethod) })
+        .layer(DefaultBodyLimit::max(WIRE_BYTES))
+        .layer(middleware::from_fn_with_state(Arc::clone(shared), refuse_adrift))
+        .layer(CatchPanicLayer::custom(panicked))
 }
 
 /// Widgets live on any site, and the token is in a header and never in a cookie: any origin may ask.
@@ -144,6 +157,10 @@ async fn observe(
 fn finish(response: &mut Response, id: HeaderValue) {
     let headers = response.headers_mut();
     headers.insert(REQUEST_ID, id);
+    add_security_headers(headers);
+}
+
+fn add_security_headers(headers: &mut HeaderMap) {
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
     headers.entry(header::CACHE_CONTROL).or_insert(HeaderValue::from_static("no-store"));

@@ -1,6 +1,7 @@
 //! The staff API, for agents, supervisors and integrations: one module per resource. Handlers check roles;
 //! the `SessionRouter` checks units and membership in a session.
 
+pub mod admin;
 mod agents;
 pub mod board;
 mod contacts;
@@ -29,6 +30,7 @@ use crate::types::{Audience, Role};
 /// The routes of the staff API.
 pub fn routes() -> Routes {
     sign_in::routes()
+        .merge(admin::routes())
         .merge(agents::routes())
         .merge(board::routes())
         .merge(super::channels::status::routes())

@@ -34,6 +34,7 @@ use crate::shard::api::{ApplyError, RequestError, StaffRouter, Wait};
 use crate::shard::membership::Isolated;
 use crate::store::rows::{Pending, Rows};
 use anyhow::Context as _;
+use holdfast_audit::AuditLog;
 use holdfast_indexer::Indexer;
 use holdfast_statistics::maintenance::MaintenanceTask;
 
@@ -98,9 +99,11 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     if let Some(files) = &files {
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
+    let audit_log = start_audit_log(settings, &*router);
     router.maintain(Arc::new(MaintenanceTask::new(router.journals())));
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
+    shared.audit_log.get_or_init(|| audit_log.clone());
     if settings.search.index {
         shared.indexes.set_local(start_indexer(settings, &*router));
     }
@@ -118,6 +121,8 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         within: Some(Within {
             staff: edge::staff(shared.clone(), router.clone(), &settings.listen.staff.frame_ancestors.0),
             ops: ops::Inside {
+                admin_api: edge::admin(shared.clone(), router.clone()),
+                audit_log: Some(audit_log),
                 router,
                 files: shared.files.clone(),
                 channels: Some(channels),
@@ -131,6 +136,13 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         drain: Box::new(move || drain(shared, stop, deadline)),
         close,
     })
+}
+
+fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
+    let source = router.journals();
+    let (rows, runtime) = (source.rows(), source.runtime());
+    let is_enabled = move || source.center().level >= edge::staff::admin::LEVEL;
+    AuditLog::start(rows, runtime, &settings.node.name, is_enabled)
 }
 
 /// An unusable directory does not stop the node: the indexer logs the error and retries.
@@ -223,6 +235,9 @@ fn drain(edges: Arc<edge::ApiState>, stop: Stop, deadline: Duration) -> Pending<
             channels.unbind().await;
         }
         futures_util::future::join(edges.indexes.stop(), stop(deadline)).await;
+        if let Some(log) = edges.audit_log.get() {
+            log.close().await;
+        }
     })
 }
 

@@ -21,14 +21,17 @@ use axum::Router;
 use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::http::StatusCode;
 use axum::middleware::{self, Next};
-use axum::response::Response;
+use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
+use holdfast_audit::AuditLog;
+use tower::ServiceExt as _;
 use utoipa::PartialSchema as _;
 use utoipa::openapi::OpenApi;
 
 use super::config::Role;
 use super::lifecycle::Lifecycle;
 use super::listeners::REQUEST_ID;
+use crate::edge;
 use crate::edge::openapi::describe;
 use crate::files::Files;
 use crate::limits;
@@ -72,6 +75,10 @@ pub struct Inside {
     pub cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether admins may drill this node.
     pub drills: bool,
+    /// The routes under `/v1/admin`.
+    pub admin_api: Router,
+    /// The stored audit log.
+    pub audit_log: Option<AuditLog>,
 }
 
 /// What the ops routes share.
@@ -122,7 +129,7 @@ impl Ops {
             Role::Edge => probes,
         };
         routes
-            .fallback(|| async { Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found") })
+            .fallback(move |State(ops): State<Self>, request: Request| fallback(ops, role, request))
             .method_not_allowed_fallback(|| async {
                 Problem::new(
                     StatusCode::METHOD_NOT_ALLOWED,
@@ -143,6 +150,16 @@ impl Ops {
     }
 }
 
+/// Passes on requests for the admin API, whose router exists only once the store is open. A wildcard route would
+/// add its parameter to those of that router.
+async fn fallback(ops: Ops, role: Role, request: Request) -> Result<Response, Problem> {
+    if role == Role::Edge || !edge::staff::admin::contains(request.uri().path()) {
+        return Err(Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found"));
+    }
+    let api = ops.inside()?.admin_api.clone();
+    Ok(api.oneshot(request).await.into_response())
+}
+
 fn admin_routes() -> Router<Ops> {
     configuration_api()
         .0
@@ -154,13 +171,15 @@ fn admin_routes() -> Router<Ops> {
 }
 
 fn configuration_api() -> (Router<Ops>, OpenApi) {
-    let about = "Endpoints of the ops listener for admins to read and change the configuration.";
+    let about = "Endpoints of the ops listener for admins to read and change the configuration. This listener \
+                 also serves the routes under /v1/admin that the staff API describes.";
     describe(center::routes().merge(responses::routes()), "admin", about)
 }
 
-/// The OpenAPI document of the configuration routes.
+/// The OpenAPI document of the configuration routes, and of the admin routes that only this listener serves.
 pub fn openapi() -> String {
     let mut document = configuration_api().1;
+    document.merge(edge::openapi::ops_only());
     document.components.get_or_insert_default().schemas.insert("Problem".into(), problem::Body::schema());
     document.to_json().unwrap_or_default()
 }

@@ -65,6 +65,16 @@ impl Problem {
     }
 }
 
+impl From<crate::json::errors::Problem> for Problem {
+    fn from(problem: crate::json::errors::Problem) -> Self {
+        let spec = problem.code.spec();
+        let status = StatusCode::from_u16(spec.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let mut converted = Self::new(status, spec.code, problem.detail);
+        converted.0.retry = problem.retry_ms.map(|millis| millis.div_ceil(1_000));
+        converted
+    }
+}
+
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
         let status = StatusCode::from_u16(self.0.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);

@@ -20,9 +20,9 @@ use super::super::logs::audit;
 use super::admin::admin;
 use super::replay::{malformed, parameter};
 use super::{Inside, Ops, Problem};
+use crate::edge::staff::statistics::require_level;
 use crate::json::time::{self, Moment};
 use crate::shard::api::background::JournalSource;
-use crate::store::changes::LEVEL;
 use crate::types::Time;
 
 /// The actions in audit lines.
@@ -186,10 +186,7 @@ async fn rebuild(
 }
 
 fn source(inside: &Inside) -> Result<Arc<dyn JournalSource>, Problem> {
-    if inside.router.center().level < LEVEL {
-        let detail = "statistics require storage level 3; add a `[reports]` section to the configuration";
-        return Err(Problem::new(StatusCode::CONFLICT, "level_too_low", detail));
-    }
+    require_level(&inside.router.center())?;
     Ok(inside.router.journals())
 }
 

@@ -20,7 +20,6 @@ use crate::edge::staff::search::{contact_entries, run};
 use crate::edge::staff::statistics::require_level;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
-use crate::runtime::oneshot;
 use crate::session::Head;
 use crate::session::event::{DeadlineKind, Event, EventKind};
 use crate::shard::api::background::{Journal, SourceError};
@@ -231,13 +230,9 @@ async fn excerpts(
 ) -> Result<Option<Excerpts>, Problem> {
     let Some(journal) = journal(router, session).await? else { return Ok(None) };
     let (who, query, center) = (who.clone(), query.clone(), shared.router.center());
-    let (sender, result) = oneshot::channel();
     // Replaying and tokenizing a long conversation would delay the tasks that deliver messages.
-    shared.runtime.beside(Box::new(move || {
-        let events = visible_events(journal, session, &who);
-        drop(sender.send(events.and_then(|events| conversation_excerpts(&query, &events, &center))));
-    }));
-    result.await.map_err(|_| Code::Internal.into())
+    let work = move || conversation_excerpts(&query, &visible_events(journal, session, &who)?, &center);
+    shared.blocking(work).await
 }
 
 /// Where a query matches one conversation. Both lists are empty unless the whole query matches.

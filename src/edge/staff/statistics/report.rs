@@ -23,7 +23,6 @@ use crate::edge::http::Params;
 use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
-use crate::runtime::oneshot;
 
 pub(super) fn routes() -> Routes {
     handlers![report]
@@ -186,13 +185,11 @@ async fn report(
 
     // Writing millions of values takes too long for a thread that also serves chats.
     let output = Output { center, report, columns, status, is_sample };
-    let (done, response) = oneshot::channel();
-    shared.runtime.beside(Box::new(move || {
-        // The client may have disconnected.
-        let _ = done.send(output.response(format));
-        drop(permit);
-    }));
-    response.await.map_err(|_| Code::Internal)?
+    let work = move || {
+        let _permit = permit;
+        output.response(format)
+    };
+    shared.blocking(work).await?
 }
 
 fn columns(params: &Params) -> Result<Columns, Problem> {

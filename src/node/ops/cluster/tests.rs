@@ -64,6 +64,8 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
         files: None,
         channels: None,
         drills: true,
+        admin_api: Router::new(),
+        audit_log: None,
     });
     ops.router(Role::Node)
 }

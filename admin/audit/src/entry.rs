@@ -1,0 +1,191 @@
+//! What the log records. Callers pass only ids, configured names, times and counts: never chat text, search
+//! terms, contact attributes, secrets or a provider's message ids. Erasure therefore never changes the log.
+
+use std::net::IpAddr;
+
+use holdfast_core::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_core::types::{SessionId, Time};
+
+/// The version byte of a stored entry.
+const VERSION: u8 = 1;
+
+/// Longer texts are truncated, so that an entry takes at most 1 KiB.
+const NAME_BYTES: usize = 160;
+const WORD_BYTES: usize = 64;
+const DETAIL_BYTES: usize = 320;
+
+/// The most conversations and contacts under which one entry is copied.
+const COPIES: usize = 3;
+
+/// Decides how an entry is written, and in which partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub enum Class {
+    /// An administrative change or an export.
+    #[store(1)]
+    Change,
+    /// A sign-in, a read or a search.
+    #[store(2)]
+    Access,
+}
+
+/// How an action ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum Outcome {
+    /// It is about to start. A second entry holds the result.
+    #[store(1)]
+    Requested,
+    /// It succeeded.
+    #[store(2)]
+    Done,
+    /// It was not permitted, or invalid.
+    #[store(3)]
+    Rejected,
+    /// It was interrupted, and may have taken effect.
+    #[store(4)]
+    Unknown,
+}
+
+impl Outcome {
+    /// `Done` or `Rejected`.
+    #[must_use]
+    pub const fn of(is_done: bool) -> Self {
+        if is_done { Self::Done } else { Self::Rejected }
+    }
+}
+
+/// An action, as its caller describes it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Event {
+    /// `agent:NAME`, `key:NAME`, `system` or `anonymous`.
+    pub actor: String,
+    /// The client's address.
+    pub address: Option<IpAddr>,
+    /// The id of the HTTP request; empty for background work.
+    pub request_id: String,
+    /// A noun and a verb, such as `hold_place`.
+    pub action: &'static str,
+    /// The id of a conversation or contact, or a name such as `agent:ann`; may be empty.
+    pub object: String,
+    /// Counts, versions, further ids; may be empty.
+    pub detail: String,
+}
+
+impl Event {
+    /// An action without a request or an object.
+    #[must_use]
+    pub fn new(actor: impl Into<String>, action: &'static str) -> Self {
+        let (request_id, object, detail) = Default::default();
+        Self { actor: actor.into(), address: None, request_id, action, object, detail }
+    }
+
+    /// Sets the object.
+    #[must_use]
+    pub fn object(self, object: impl ToString) -> Self {
+        Self { object: object.to_string(), ..self }
+    }
+
+    /// Sets the detail.
+    #[must_use]
+    pub fn detail(self, detail: impl ToString) -> Self {
+        Self { detail: detail.to_string(), ..self }
+    }
+}
+
+/// A stored entry. The fields that it shares with [`Event`] have the same meaning.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Entry {
+    /// Its partition.
+    #[store(1)]
+    pub class: Class,
+    /// The time on the node that recorded it.
+    #[store(2)]
+    pub at: Time,
+    /// Distinguishes entries of the same millisecond, and orders those of one node.
+    #[store(3)]
+    pub id: u64,
+    /// The node that recorded it.
+    #[store(4)]
+    pub node: String,
+    /// Who acted.
+    #[store(5)]
+    pub actor: String,
+    /// Empty if it is unknown.
+    #[store(6, default)]
+    pub address: String,
+    /// What they did.
+    #[store(7)]
+    pub action: String,
+    /// What they did it to.
+    #[store(8, default)]
+    pub object: String,
+    /// Counts, versions, further ids.
+    #[store(9, default)]
+    pub detail: String,
+    /// How it ended.
+    #[store(10)]
+    pub outcome: Outcome,
+    /// The id of the HTTP request.
+    #[store(11, default)]
+    pub request_id: String,
+    /// How many occurrences the entry stands for; in a `gap` entry, how many were lost.
+    #[store(12)]
+    pub count: u64,
+}
+
+impl Entry {
+    pub(crate) fn new(
+        class: Class,
+        (at, id): (Time, u64),
+        node: &str,
+        event: &Event,
+        outcome: Outcome,
+    ) -> Self {
+        Self {
+            class,
+            at,
+            id,
+            node: bounded(node, WORD_BYTES),
+            actor: bounded(&event.actor, NAME_BYTES),
+            address: event.address.map(|address| address.to_string()).unwrap_or_default(),
+            action: bounded(event.action, WORD_BYTES),
+            object: bounded(&event.object, NAME_BYTES),
+            detail: bounded(&event.detail, DETAIL_BYTES),
+            outcome,
+            request_id: bounded(&event.request_id, WORD_BYTES),
+            count: 1,
+        }
+    }
+
+    /// The stored form, which archives also use.
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let mut out = Vec::new();
+        Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(self));
+        out
+    }
+
+    /// Reads the stored form.
+    ///
+    /// # Errors
+    /// The bytes are damaged, or from a newer release.
+    pub fn from_bytes(bytes: &[u8]) -> Decoded<Self> {
+        Fields::<Store>::read(VERSION, bytes)?.flatten()
+    }
+
+    /// The conversations and contacts that the object and the detail name.
+    pub(crate) fn named_ids(&self) -> impl Iterator<Item = SessionId> {
+        self.object.split(' ').chain(self.detail.split(' ')).filter_map(SessionId::parse).take(COPIES)
+    }
+}
+
+/// The text without control characters, truncated to at most `bytes`.
+fn bounded(text: &str, bytes: usize) -> String {
+    let mut length = 0;
+    let visible = text.chars().map(|character| if character.is_control() { ' ' } else { character });
+    visible
+        .take_while(|character| {
+            length += character.len_utf8();
+            length <= bytes
+        })
+        .collect()
+}

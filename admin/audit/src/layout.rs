@@ -1,0 +1,136 @@
+//! The rows of the table `audit`.
+//!
+//! | Partition | Clustering | Content |
+//! |---|---|---|
+//! | `change` + start of a UTC month | Time and id | An entry |
+//! | `access` + start of a UTC hour | Time and id | An entry |
+//! | `object` + session or contact id | Time and id | A copy of an entry that names this id |
+//! | `periods` + `change` or `access` | Start of a period | Nothing; it lists the partitions that have entries |
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use holdfast_core::store::rows::{Batch, Mutation, ReadError, Row, Rows, Slice, Table};
+use holdfast_core::types::{SessionId, Time};
+use jiff::Timestamp;
+use jiff::tz::Offset;
+
+use crate::{Class, Entry};
+
+/// The write timestamp of every row, because a key has only one content. A delete wins at equal timestamps.
+const STAMP: i64 = 1;
+
+const HOUR: u64 = 3_600_000;
+const DAY: u64 = 24 * HOUR;
+
+/// The most bytes of one read.
+const READ_BYTES: usize = 1 << 20;
+
+/// An entry's time and id, which order the whole log.
+pub(crate) type Position = u128;
+
+pub(crate) const fn position(at: Time, id: u64) -> Position {
+    (at.0 as u128) << 64 | id as u128
+}
+
+pub(crate) const fn time_of(position: Position) -> Time {
+    Time((position >> 64) as u64)
+}
+
+/// The key of an entry, or of a period's start.
+fn key(position: Position) -> Bytes {
+    Bytes::copy_from_slice(&position.to_be_bytes())
+}
+
+pub(crate) fn position_of(row: &Row) -> Result<Position, ReadError> {
+    let key = <[u8; 16]>::try_from(&row.clustering[..]);
+    key.map(Position::from_be_bytes)
+        .map_err(|_| ReadError("the audit log has a row with an invalid key".into()))
+}
+
+/// The entry in a row; `None`, after a warning, if it cannot be decoded.
+pub(crate) fn entry_of(row: &Row) -> Option<Entry> {
+    let entry = Entry::from_bytes(&row.value);
+    entry.inspect_err(|error| tracing::warn!(%error, "skipped an unreadable audit entry")).ok()
+}
+
+impl Class {
+    pub(crate) const ALL: [Self; 2] = [Self::Change, Self::Access];
+
+    const fn name(self) -> &'static [u8] {
+        match self {
+            Self::Change => b"change",
+            Self::Access => b"access",
+        }
+    }
+
+    /// The start of the month or hour that contains a time.
+    pub(crate) fn period(self, at: Time) -> Time {
+        match self {
+            Self::Access => Time(at.0 - at.0 % HOUR),
+            Self::Change => {
+                let last = Timestamp::MAX.as_millisecond().unsigned_abs();
+                let at = at.0.min(last - DAY);
+                let instant = Timestamp::from_millisecond(at.cast_signed()).unwrap_or(Timestamp::MAX);
+                let days_before = u64::from(Offset::UTC.to_datetime(instant).day().unsigned_abs()) - 1;
+                Time(at - at % DAY - days_before * DAY)
+            }
+        }
+    }
+
+    pub(crate) fn partition(self, period: Time) -> Bytes {
+        [self.name(), &period.0.to_be_bytes()].concat().into()
+    }
+
+    pub(crate) fn periods_partition(self) -> Bytes {
+        [b"periods".as_slice(), self.name()].concat().into()
+    }
+}
+
+pub(crate) fn object_partition(id: SessionId) -> Bytes {
+    [b"object".as_slice(), &id.0].concat().into()
+}
+
+/// Up to `limit` rows with positions in `range`, newest first, and whether there are more.
+pub(crate) async fn read_newest(
+    rows: &dyn Rows,
+    partition: Bytes,
+    range: std::ops::Range<Position>,
+    limit: usize,
+) -> Result<(Vec<Row>, bool), ReadError> {
+    if range.is_empty() {
+        return Ok((Vec::new(), false));
+    }
+    let (from, to) = (key(range.start), Some(key(range.end)));
+    let slice = Slice { table: Table::Audit, partition, from, to, limit, bytes: READ_BYTES, reverse: true };
+    let page = rows.read(slice).await?;
+    Ok((page.rows, page.more))
+}
+
+/// The rows of these entries, their copies and their periods. Writing it again changes nothing.
+pub(crate) fn batch(entries: &[Entry]) -> Batch {
+    let put = |partition, at, value| Mutation::Put {
+        table: Table::Audit,
+        partition,
+        clustering: key(at),
+        value,
+        timestamp: STAMP,
+    };
+    let periods: BTreeSet<_> =
+        entries.iter().map(|entry| (entry.class, entry.class.period(entry.at))).collect();
+    let listed =
+        |(class, period): (Class, Time)| put(class.periods_partition(), position(period, 0), Bytes::new());
+    let mut mutations: Vec<Mutation> = periods.into_iter().map(listed).collect();
+    for entry in entries {
+        let own = entry.class.partition(entry.class.period(entry.at));
+        let value = Bytes::from(entry.to_bytes());
+        let partitions = std::iter::once(own).chain(entry.named_ids().map(object_partition));
+        mutations
+            .extend(partitions.map(|partition| put(partition, position(entry.at, entry.id), value.clone())));
+    }
+    Batch { mutations }
+}
+
+pub(crate) fn delete(partition: Bytes, at: Position) -> Mutation {
+    Mutation::Delete { table: Table::Audit, partition, clustering: key(at), timestamp: STAMP }
+}

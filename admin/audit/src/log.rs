@@ -1,0 +1,206 @@
+//! A node's writer. A change waits for its entry; everything else is queued and never delays a request.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use holdfast_core::runtime::Runtime;
+use holdfast_core::store::rows::{Rows, WriteError};
+use holdfast_core::types::Time;
+use parking_lot::Mutex;
+
+use crate::queue::{QUEUE_ENTRIES, Queue};
+use crate::{Class, Entry, Event, Outcome, StoreError, layout};
+
+/// The interval at which the queue is stored.
+const FLUSH_INTERVAL: Duration = Duration::from_secs(1);
+/// The longest wait for one write, or for one flush.
+const TIMEOUT: Duration = Duration::from_secs(5);
+/// The most entries of one write.
+pub(crate) const BATCH_ENTRIES: usize = 100;
+
+/// Records entries. It is cheap to clone.
+#[derive(Clone)]
+pub struct AuditLog(Arc<Inner>);
+
+struct Inner {
+    rows: Arc<dyn Rows>,
+    runtime: Arc<dyn Runtime>,
+    node: String,
+    is_enabled: Box<dyn Fn() -> bool + Send + Sync>,
+    /// Starts at a random number, so that nodes do not collide.
+    next_id: AtomicU64,
+    queue: Mutex<Queue>,
+    flushing: tokio::sync::Mutex<()>,
+}
+
+impl AuditLog {
+    /// Starts the task that stores the queue; it ends with the last clone. While `is_enabled` returns false,
+    /// because the storage level is too low, nothing is recorded and no call fails.
+    #[must_use]
+    pub fn start(
+        rows: Arc<dyn Rows>,
+        runtime: Arc<dyn Runtime>,
+        node: &str,
+        is_enabled: impl Fn() -> bool + Send + Sync + 'static,
+    ) -> Self {
+        let inner = Arc::new(Inner {
+            rows,
+            runtime: Arc::clone(&runtime),
+            node: node.to_owned(),
+            is_enabled: Box::new(is_enabled),
+            next_id: AtomicU64::new(runtime.random() as u64 >> 1),
+            queue: Mutex::default(),
+            flushing: tokio::sync::Mutex::default(),
+        });
+        let weak = Arc::downgrade(&inner);
+        Arc::clone(&runtime).spawn(Box::pin(async move {
+            let mut was_stored = true;
+            loop {
+                runtime.sleep(FLUSH_INTERVAL).await;
+                let Some(log) = weak.upgrade().map(Self) else { return };
+                let result = log.flush().await;
+                if let (Err(error), true) = (&result, was_stored) {
+                    tracing::warn!(%error, "cannot store audit entries; retrying every second");
+                }
+                was_stored = result.is_ok();
+            }
+        }));
+        Self(inner)
+    }
+
+    /// The name of this node.
+    #[must_use]
+    pub fn node(&self) -> &str {
+        &self.0.node
+    }
+
+    /// Queues an entry.
+    pub fn record(&self, class: Class, event: &Event, outcome: Outcome) {
+        if (self.0.is_enabled)() {
+            let entry = self.entry(class, event, outcome);
+            self.0.queue.lock().push(entry);
+        }
+    }
+
+    /// Records a rejection that anyone can cause at will, such as a failed sign-in. Each actor and action gets
+    /// at most two entries a minute: the first occurrence, and the sum of the others.
+    pub fn record_repeated(&self, event: &Event) {
+        if (self.0.is_enabled)() {
+            let entry = self.entry(Class::Access, event, Outcome::Rejected);
+            self.0.queue.lock().tally(entry);
+        }
+    }
+
+    /// Stores the `requested` entry of a change.
+    ///
+    /// # Errors
+    /// The entry may not be stored, so the caller must not make the change.
+    pub async fn begin(&self, event: Event) -> Result<Change, StoreError> {
+        if (self.0.is_enabled)() {
+            let entry = self.entry(Class::Change, &event, Outcome::Requested);
+            self.within_timeout(self.write(&[entry])).await?;
+        }
+        Ok(Change { log: self.clone(), event: Some(event) })
+    }
+
+    /// Stores the queue now.
+    ///
+    /// # Errors
+    /// The remaining entries stay queued.
+    pub async fn flush(&self) -> Result<(), StoreError> {
+        self.0.queue.lock().close_tallies(self.0.runtime.now());
+        self.within_timeout(self.write_queue()).await
+    }
+
+    /// Stores the queue and the sums of the current minute, before the node stops.
+    pub async fn close(&self) {
+        self.0.queue.lock().close_tallies(Time(u64::MAX));
+        if let Err(error) = self.flush().await {
+            tracing::warn!(%error, "the node stops with audit entries that are not stored");
+        }
+    }
+
+    async fn write_queue(&self) -> Result<(), StoreError> {
+        let _flushing = self.0.flushing.lock().await;
+        // Bounded, because requests keep adding entries. The extra round stores a `gap` entry.
+        for _ in 0..=QUEUE_ENTRIES / BATCH_ENTRIES {
+            let entries = {
+                let mut queue = self.0.queue.lock();
+                queue.report_gap(|| self.entry(Class::Access, &Event::new("system", "gap"), Outcome::Done));
+                queue.oldest(BATCH_ENTRIES)
+            };
+            if entries.is_empty() {
+                break;
+            }
+            // The reserve of a full store is for conversations and erasures.
+            if let Some(reason) = self.0.rows.admits() {
+                return Err(WriteError::Refused(reason).into());
+            }
+            self.write(&entries).await?;
+            self.0.queue.lock().remove_stored(entries.len());
+        }
+        Ok(())
+    }
+
+    fn entry(&self, class: Class, event: &Event, outcome: Outcome) -> Entry {
+        let id = self.0.next_id.fetch_add(1, Ordering::Relaxed);
+        Entry::new(class, (self.0.runtime.now(), id), &self.0.node, event, outcome)
+    }
+
+    async fn write(&self, entries: &[Entry]) -> Result<(), StoreError> {
+        Ok(self.0.rows.write(layout::batch(entries)).await?)
+    }
+
+    async fn within_timeout(
+        &self,
+        work: impl Future<Output = Result<(), StoreError>>,
+    ) -> Result<(), StoreError> {
+        tokio::select! {
+            biased;
+            result = work => result,
+            () = self.0.runtime.sleep(TIMEOUT) => Err(StoreError::Timeout),
+        }
+    }
+}
+
+/// A change whose `requested` entry is stored. If it is dropped, its outcome is recorded as unknown.
+#[must_use = "call `finish` with the outcome"]
+pub struct Change {
+    log: AuditLog,
+    /// `None` once the outcome is recorded.
+    event: Option<Event>,
+}
+
+impl Change {
+    /// Stores the outcome, with a new detail if one is given. If the store fails, the entry stays queued.
+    pub async fn finish(mut self, outcome: Outcome, detail: Option<String>) {
+        let Some(mut event) = self.event.take().filter(|_| (self.log.0.is_enabled)()) else { return };
+        event.detail = detail.unwrap_or(event.detail);
+        let mut unstored =
+            Unstored { log: &self.log, entries: vec![self.log.entry(Class::Change, &event, outcome)] };
+        if self.log.within_timeout(self.log.write(&unstored.entries)).await.is_ok() {
+            unstored.entries.clear();
+        }
+    }
+}
+
+impl Drop for Change {
+    fn drop(&mut self) {
+        if let Some(event) = self.event.take() {
+            self.log.record(Class::Change, &event, Outcome::Unknown);
+        }
+    }
+}
+
+/// Queues entries whose write failed, or was canceled because the client disconnected.
+struct Unstored<'a> {
+    log: &'a AuditLog,
+    entries: Vec<Entry>,
+}
+
+impl Drop for Unstored<'_> {
+    fn drop(&mut self) {
+        self.entries.drain(..).for_each(|entry| self.log.0.queue.lock().push(entry));
+    }
+}

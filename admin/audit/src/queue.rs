@@ -1,0 +1,84 @@
+//! The entries that a node has not stored yet. It has no clock and no I/O.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use holdfast_core::types::Time;
+
+use crate::Entry;
+
+/// The most entries that wait on one node. Further ones are counted in a `gap` entry.
+pub const QUEUE_ENTRIES: usize = 10_000;
+
+/// The most pairs of actor and action whose repetitions are counted at once.
+const TALLIES: usize = 10_000;
+
+const MINUTE: u64 = 60_000;
+
+#[derive(Debug, Default)]
+pub(crate) struct Queue {
+    waiting: VecDeque<Entry>,
+    /// By minute, actor and action: the occurrences after the first, which is stored at once.
+    tallies: BTreeMap<(u64, String, String), Option<Entry>>,
+    /// The occurrences that were dropped since the last `gap` entry.
+    lost: u64,
+}
+
+impl Queue {
+    pub(crate) fn push(&mut self, entry: Entry) {
+        if self.waiting.len() < QUEUE_ENTRIES {
+            self.waiting.push_back(entry);
+        } else {
+            self.lost += entry.count;
+        }
+    }
+
+    /// Queues the first entry of an actor and action in each minute, and sums up the others.
+    pub(crate) fn tally(&mut self, entry: Entry) {
+        let key = (entry.at.0 / MINUTE, entry.actor.clone(), entry.action.clone());
+        let is_full = self.tallies.len() >= TALLIES;
+        match self.tallies.get_mut(&key) {
+            Some(Some(sum)) => merge(sum, &entry),
+            Some(repeats) => *repeats = Some(entry),
+            None if is_full => self.lost += entry.count,
+            None => {
+                self.tallies.insert(key, None);
+                self.push(entry);
+            }
+        }
+    }
+
+    /// Queues the sums of the minutes that ended before `now`.
+    pub(crate) fn close_tallies(&mut self, now: Time) {
+        let open = self.tallies.split_off(&(now.0 / MINUTE, String::new(), String::new()));
+        let closed = std::mem::replace(&mut self.tallies, open);
+        closed.into_values().flatten().for_each(|sum| self.push(sum));
+    }
+
+    /// Queues a `gap` entry if entries were lost and there is room again.
+    pub(crate) fn report_gap(&mut self, gap: impl FnOnce() -> Entry) {
+        if self.lost > 0 && self.waiting.len() < QUEUE_ENTRIES {
+            self.waiting.push_back(Entry { count: std::mem::take(&mut self.lost), ..gap() });
+        }
+    }
+
+    /// The oldest entries. They stay queued until [`Self::remove_stored`], so a retry writes the same rows.
+    pub(crate) fn oldest(&self, count: usize) -> Vec<Entry> {
+        self.waiting.iter().take(count).cloned().collect()
+    }
+
+    pub(crate) fn remove_stored(&mut self, count: usize) {
+        self.waiting.drain(..count);
+    }
+}
+
+/// A sum keeps only what all its occurrences have in common.
+fn merge(sum: &mut Entry, next: &Entry) {
+    sum.count += next.count;
+    let fields = [
+        (&mut sum.address, &next.address),
+        (&mut sum.object, &next.object),
+        (&mut sum.detail, &next.detail),
+        (&mut sum.request_id, &next.request_id),
+    ];
+    fields.into_iter().filter(|(own, other)| own != other).for_each(|(own, _)| own.clear());
+}

@@ -1,0 +1,46 @@
+//! The only role check of the admin API. It runs before a handler reads the body.
+
+use axum::extract::{MatchedPath, Request, State};
+use axum::middleware::Next;
+use axum::response::Response;
+
+use crate::center::StaffRole;
+use crate::edge::auth::Staff;
+use crate::edge::auth::callers::Origin;
+use crate::edge::resource::SharedState;
+use crate::json::errors::{Code, Problem};
+
+/// The action in the audit entry of a rejected request.
+const ACTION: &str = "admin_request";
+
+/// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside
+/// [`crate::edge::auth::access::guard::enforce`], which authenticates the caller.
+pub async fn require_admin(
+    State(shared): SharedState,
+    request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    if !super::contains(request.uri().path()) {
+        return Ok(next.run(request).await);
+    }
+    let (parts, body) = request.into_parts();
+    // The route's pattern, because the path and the query may contain anything.
+    let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
+    let route = format!("{} {pattern}", parts.method);
+    match parts.extensions.get::<Result<Staff, Code>>() {
+        Some(Ok(caller)) if caller.is(StaffRole::Admin) => {}
+        Some(Ok(caller)) => {
+            shared.audit_access(&caller.event(ACTION).detail(route), false);
+            return Err(Problem {
+                detail: "This requires the role admin.".into(),
+                ..Code::NotAllowed.into()
+            });
+        }
+        Some(Err(code)) => {
+            shared.audit_repeated(&Origin::of(&parts, &shared).anonymous(ACTION).detail(route));
+            return Err((*code).into());
+        }
+        None => return Err(Code::Internal.into()),
+    }
+    Ok(next.run(Request::from_parts(parts, body)).await)
+}

@@ -1,0 +1,50 @@
+//! The admin API under `/v1/admin`: one module per resource. It covers all units. [`guard`] requires the role
+//! admin for every path under the prefix, so handlers do not check roles. The staff and ops listeners serve it;
+//! the public listener and edges do not.
+
+pub mod audit;
+mod extract;
+pub mod guard;
+
+use utoipa_axum::router::OpenApiRouter;
+
+use crate::center::Center;
+use crate::edge::resource::Routes;
+use crate::json::errors::{Code, Problem};
+pub use extract::{IdempotencyKey, LargeBody, RawBody};
+
+/// The storage level of audit entries, holds, erasures and password overrides.
+pub const LEVEL: u32 = 3;
+
+/// The routes of both listeners. They are described in the staff listener's OpenAPI document.
+pub fn routes() -> Routes {
+    OpenApiRouter::new()
+        // One line per resource.
+        .merge(audit::routes())
+}
+
+/// The routes that only the ops listener serves. They are described in its OpenAPI document.
+pub fn ops_routes() -> Routes {
+    OpenApiRouter::new()
+}
+
+/// Whether a path belongs to the admin API.
+#[must_use]
+pub fn contains(path: &str) -> bool {
+    path.strip_prefix("/v1/admin").is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// Rejects a request below [`LEVEL`].
+pub fn require_level(center: &Center) -> Result<(), Problem> {
+    if center.level >= LEVEL {
+        return Ok(());
+    }
+    let detail = "This requires storage level 3. Add a `[privacy]` section to the configuration.";
+    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
+}
+
+/// The response when the store cannot be read or written.
+pub fn unavailable(error: impl std::fmt::Display) -> Problem {
+    tracing::warn!(%error, "an admin request failed because the store is unavailable");
+    Code::Unknown.into()
+}
