@@ -38,6 +38,7 @@ pub mod wire;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod worker;
 
+pub use config::passwords::{password_mark, password_overrides, restore_password_overrides};
 pub use config::secrets::read_secret_files;
 pub use history::records::{index_names, is_cursor, matches as record_matches, month as record_month};
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};

@@ -13,13 +13,18 @@ use crate::center::{Agent, Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::http::Address;
 use crate::edge::http::layers::REQUEST_ID;
+use crate::edge::staff::admin;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::shard::api::{Principal, StaffRouter};
+pub use crate::shard::password_mark;
 use crate::types::{AgentId, PartyId, Seq, SessionId, Time};
 
 /// Life of a token that an identity provider's word gives, milliseconds: then it is renewed, if the person still counts.
 const PROVIDER_TOKEN: u64 = 3_600_000;
+
+/// The only paths that a sign-in with a temporary password may use.
+const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-out"];
 
 /// A customer, in the session of the path.
 #[derive(Clone, Debug)]
@@ -185,8 +190,20 @@ impl Renewal {
     /// Whether that password is still accepted, or that identity provider still configured.
     #[must_use]
     pub fn counts(&self, center: &Center, agent: &Agent) -> bool {
-        let by_password = center.takes_password(agent) && self.mark == password_mark(&agent.password);
+        let by_password = center.takes_password(agent) && self.is_by_password(agent);
         by_password || center.sign_in.keys().any(|name| self.mark == way_mark(name))
+    }
+
+    /// Whether the sign-in used the agent's current password.
+    #[must_use]
+    pub fn is_by_password(&self, agent: &Agent) -> bool {
+        self.mark == password_mark(agent.effective_password())
+    }
+
+    /// Whether the sign-in used a temporary password, which permits only changing it and signing out.
+    #[must_use]
+    pub fn is_temporary(&self, agent: &Agent) -> bool {
+        agent.must_change_password() && self.is_by_password(agent)
     }
 
     /// When a token that is given now ends.
@@ -257,20 +274,38 @@ impl FromRequestParts<Arc<ApiState>> for Staff {
 /// The staff member or integration that sent a request.
 pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Code> {
     let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-    let mut found = by_token(token, shared);
-    // A user whose first single sign-on has just happened on another node may not be known here yet.
+    let verify = if WITH_TEMPORARY_PASSWORD.contains(&parts.uri.path()) { identify } else { by_token };
+    let mut found = verify(token, shared);
+    // A first single sign-on or a password change that has just happened on another node may not be known here.
     if found.as_ref().err() == Some(&Code::TokenExpired)
-        && !shared.router.center().sign_in.is_empty()
+        && may_be_behind(token, shared)
         && let Some(router) = parts.extensions.get::<Arc<dyn StaffRouter>>()
     {
         router.look_for_center().await;
-        found = by_token(token, shared);
+        found = verify(token, shared);
     }
     Ok(Staff { origin: Origin::of(parts, shared), ..found? })
 }
 
+fn may_be_behind(token: &str, shared: &ApiState) -> bool {
+    let center = shared.router.center();
+    let is_unexpired = || shared.signer.open(token, shared.runtime.patient()).is_ok();
+    !center.sign_in.is_empty() || center.level >= admin::LEVEL && is_unexpired()
+}
+
 /// The staff member or integration that a token or API key authenticates. The ops listener uses this too.
 pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
+    let staff = identify(token, shared)?;
+    if let (Actor::Staff(agent), Some(renewal)) = (&staff.who.by, &staff.renewal)
+        && shared.router.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
+    {
+        return Err(Code::PasswordChangeRequired);
+    }
+    Ok(staff)
+}
+
+/// Like [`by_token`], but also accepts a sign-in with a temporary password.
+fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     if token.starts_with(keys::PREFIX) {
         let center = shared.router.center();
         let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
@@ -308,11 +343,4 @@ pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
 #[must_use]
 pub fn way_mark(name: &str) -> u64 {
     password_mark(&format!("sign_in.{name}"))
-}
-
-/// A mark of a password's hash, so that a new password ends the tokens that the old one gave.
-#[must_use]
-pub fn password_mark(hash: &str) -> u64 {
-    let digest = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, hash.as_bytes());
-    digest.as_ref().iter().take(8).fold(0, |mark, byte| mark << 8 | u64::from(*byte))
 }

@@ -1,9 +1,10 @@
 //! Passwords of agents: argon2id, on threads that may block, a few at a time, because each takes 19 MiB. An unknown
 //! agent costs the same time as a known one.
 
-use argon2::Argon2;
-use argon2::password_hash::PasswordVerifier;
 use argon2::password_hash::phc::PasswordHash;
+use argon2::password_hash::{Error as HashError, PasswordHasher as _, PasswordVerifier};
+use argon2::{Argon2, Params};
+use aws_lc_rs::digest::{SHA256, digest};
 use tokio::sync::Semaphore;
 
 use crate::json::errors::{Code, Problem};
@@ -14,7 +15,50 @@ use crate::text::normalize::composed;
 const NOBODY: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$\
                       1QYpT5NC3VV7Zc0gn8TyV0FTm2Y3GbmNBUwjYXh7b5E";
 
-/// Verifies passwords, a few at a time.
+/// The shortest password that is accepted, in characters.
+pub const MIN_CHARS: usize = 8;
+
+/// The parameters of a temporary password's hash. Its 100 random bits make a slow hash unnecessary, and
+/// thousands may be generated in one request.
+const TEMPORARY_PARAMS: Params = match Params::new(32, 1, 1, None) {
+    Ok(params) => params,
+    Err(_) => panic!("the Argon2 parameters are invalid"),
+};
+/// 32 characters without `i`, `l`, `o` and `u`, which are easily misread.
+const TEMPORARY_ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
+
+/// A password that an admin passes on once, and its value for `password_hash`.
+#[derive(Clone, PartialEq, Eq)]
+pub struct TemporaryPassword {
+    /// Four groups of five characters, such as `7k2mq-x9d4h-03bzr-tn6wf`.
+    pub password: String,
+    /// Its Argon2id hash.
+    pub hash: String,
+}
+
+/// Derives a temporary password from 128 secret random bits. The same bits give the same password and hash. It
+/// takes microseconds.
+#[must_use]
+pub fn temporary(random: u128) -> TemporaryPassword {
+    let character = |index: usize| char::from(TEMPORARY_ALPHABET[(random >> (5 * index)) as usize % 32]);
+    let groups: Vec<String> =
+        (0..4).map(|group| (5 * group..5 * group + 5).map(character).collect()).collect();
+    let password = groups.join("-");
+    let salt = digest(&SHA256, &random.to_be_bytes());
+    let hash =
+        Argon2::from(TEMPORARY_PARAMS).hash_password_with_salt(password.as_bytes(), &salt.as_ref()[..16]);
+    TemporaryPassword {
+        hash: hash.expect("the parameters and the salt's length are constant").to_string(),
+        password,
+    }
+}
+
+/// The hash of a chosen password, in PHC format. It blocks for about 50 ms.
+pub fn hash(password: &str) -> Result<String, HashError> {
+    Ok(Argon2::default().hash_password(composed(password).as_bytes())?.to_string())
+}
+
+/// Verifies and hashes passwords, a few at a time.
 #[derive(Debug)]
 pub struct Passwords {
     running: Semaphore,
@@ -33,17 +77,37 @@ impl Default for Passwords {
 impl Passwords {
     /// Whether the password is the one that was hashed; `None` is an unknown agent, for whom it never is.
     pub async fn verify(&self, hash: Option<String>, password: String) -> Result<bool, Problem> {
+        self.run(move || {
+            let is_match = hash.as_deref().is_some_and(|hash| matches(hash, &password));
+            // Otherwise the response time would reveal unknown names and accounts with a temporary password.
+            if hash.as_deref().is_none_or(is_temporary) {
+                std::hint::black_box(matches(NOBODY, &password));
+            }
+            is_match
+        })
+        .await
+    }
+
+    /// Hashes a chosen password.
+    pub async fn hash(&self, password: String) -> Result<String, Problem> {
+        self.run(move || hash(&password)).await?.map_err(|error| {
+            tracing::error!(%error, "cannot hash a password");
+            Code::Internal.into()
+        })
+    }
+
+    async fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
         let Ok(_admitted) = self.admitted.try_acquire() else {
             return Err(Problem::retry_after(Code::Busy, 2_000));
         };
         let _running = self.running.acquire().await.map_err(|_| Problem::from(Code::Closing))?;
-        blocking(move || {
-            let known = hash.is_some();
-            matches(hash.as_deref().unwrap_or(NOBODY), &password) && known
-        })
-        .await
-        .ok_or_else(|| Code::Internal.into())
+        blocking(work).await.ok_or_else(|| Code::Internal.into())
     }
+}
+
+fn is_temporary(hash: &str) -> bool {
+    let params = PasswordHash::new(hash).ok().and_then(|hash| Params::try_from(&hash).ok());
+    params.is_some_and(|params| params.m_cost() == TEMPORARY_PARAMS.m_cost())
 }
 
 fn matches(hash: &str, password: &str) -> bool {

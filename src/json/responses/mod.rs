@@ -117,6 +117,11 @@ pub struct SignedIn {
     pub device: String,
     pub roles: Vec<StaffRoleJson>,
     pub expires_at: Moment,
+    /// Present and true after a sign-in with a temporary password. The token then permits only
+    /// `POST /v1/agents/me/password` and signing out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub must_change_password: Option<bool>,
 }
 
 /// The result of changing a versioned document.

@@ -36,7 +36,7 @@ async fn upgrade_and_report(folder: &Path) {
     let rejected = key.ask("GET", &report).send().await;
     assert_eq!((rejected.status, rejected.code().as_str()), (409, "level_too_low"));
     let (code, output) = statistics(&node, &format!("check {days}")).await;
-    assert!(code == 1 && output.contains("add a `[reports]` section"), "{output}");
+    assert!(code == 1 && output.contains("Add a `[reports]` section"), "{output}");
 
     let active = node.admin("GET", "/v1/config").send().await;
     let upgraded = format!("{}\n[reports]\nzone = \"UTC\"\n", active.text);

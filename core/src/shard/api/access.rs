@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{RequestError, Wait};
 use crate::center::sign_in::{Binding, Revocation};
+use crate::codec::{Decoded, Fields, Redacted, Row, Store, Writer};
 use crate::runtime::watch;
 use crate::types::{AgentId, Time};
 
@@ -30,8 +31,46 @@ pub trait Accounts {
         new: Option<Binding>,
     ) -> Wait<Result<bool, RequestError>>;
 
+    /// Replaces an agent's effective password hash `old` by `new`; `false` if it is neither. The change applies on
+    /// this node on return, and on the others at their next poll. The caller checks the storage level.
+    fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
+
     /// Whether every node of the cluster runs a release that supports a level, raised or not.
     fn all_nodes_support(&self, level: u32) -> bool;
+}
+
+/// A password that an agent chose in place of the configured one.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct PasswordOverride {
+    /// Whose password it is.
+    #[store(1)]
+    pub agent: AgentId,
+    /// Its Argon2id hash.
+    #[store(2)]
+    pub hash: String,
+    /// The mark of the configured hash. The override applies only while that hash is active.
+    #[store(3)]
+    pub configured: u64,
+    /// When it was chosen.
+    #[store(4)]
+    pub at: Time,
+}
+
+impl PasswordOverride {
+    const VERSION: u8 = 1;
+
+    /// The stored form, which archives also use.
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let mut out = Vec::new();
+        Writer::<Store>::row(Self::VERSION, &mut out, |row| row.flatten(self));
+        out
+    }
+
+    /// Reads the stored form.
+    pub fn from_bytes(bytes: &[u8]) -> Decoded<Self> {
+        Fields::<Store>::read(Self::VERSION, bytes)?.flatten()
+    }
 }
 
 /// This node's copy of the stored revocations.
@@ -58,7 +97,7 @@ impl Access {
         all.filter(|one| one.device.as_deref().is_none_or(|own| own == device)).map(|one| one.cutoff).max()
     }
 
-    /// Completes at the next change of the revocations, or of the groups of single sign-on users.
+    /// Completes at the next change of the revocations, of passwords, or of the groups of single sign-on users.
     #[must_use]
     pub fn changed(&self) -> Wait<()> {
         let mut state = self.state.subscribe();
@@ -88,7 +127,7 @@ impl Access {
         });
     }
 
-    /// Wakes open streams if users' groups have changed, which happens without a new configuration version.
+    /// Wakes open streams if users' groups or passwords have changed, which happens without a new configuration version.
     pub(crate) fn note_people(&self, revision: u64) {
         self.state
             .send_if_modified(|state| std::mem::replace(&mut state.people_revision, revision) != revision);

@@ -8,6 +8,7 @@ use arc_swap::ArcSwap;
 use parking_lot::Mutex;
 
 use super::former::{Former, Wanted};
+use super::passwords::{self, Overrides};
 use super::secrets::SecretDirectory;
 use crate::center::messaging::Messaging;
 use crate::center::{Center, Person, Queue, SecretFiles, Service};
@@ -52,6 +53,9 @@ struct Known {
     people: Arc<BTreeMap<AgentId, Person>>,
     /// The newest change of people that is among them.
     people_seen: u64,
+    passwords: Arc<Overrides>,
+    /// The number of the last row that `passwords` includes.
+    passwords_seen: u64,
 }
 
 /// What a service hides from everybody, and what more from bots.
@@ -75,6 +79,7 @@ impl Known {
     /// Derives `current`.
     fn settle(&mut self) {
         let mut current = self.declared.with_people(&self.people);
+        passwords::apply(&mut current, &self.passwords);
         self.secret_errors = Arc::new(current.resolve_secrets(&self.secret_files));
         current.messaging = current.messaging.or_else(|| self.default_messaging.clone());
         self.current = Arc::new(current);
@@ -262,6 +267,28 @@ impl Centers {
     #[must_use]
     pub fn people_seen(&self) -> u64 {
         self.known.load().people_seen
+    }
+
+    /// Adds the password changes up to row `seen`, unless a concurrent read has delivered later ones.
+    pub(super) fn add_passwords(&self, seen: u64, changed: Overrides) {
+        self.change(|known| {
+            if seen > known.passwords_seen {
+                Arc::make_mut(&mut known.passwords).extend(changed);
+                known.passwords_seen = seen;
+                known.settle();
+            }
+        });
+    }
+
+    pub(super) fn passwords_seen(&self) -> u64 {
+        self.known.load().passwords_seen
+    }
+
+    /// Grows when users' groups or passwords change, which happens without a new version.
+    #[must_use]
+    pub fn accounts_revision(&self) -> u64 {
+        let known = self.known.load();
+        known.people_seen + known.passwords_seen
     }
 
     /// Whether an agent stands in no file.

@@ -45,6 +45,7 @@ pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<u64, ReadError> 
     if !centers.current().sign_in.is_empty() {
         people::load(rows, centers).await?;
     }
+    super::passwords::load(rows, centers).await?;
     Ok(centers.current().version)
 }
 

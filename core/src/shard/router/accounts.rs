@@ -10,6 +10,7 @@ use crate::limits;
 use crate::shard::api::access::Accounts;
 use crate::shard::api::{RequestError, Wait};
 use crate::shard::config::accounts::{bindings, revocations};
+use crate::shard::config::passwords;
 use crate::types::AgentId;
 
 impl<R: NodeRouter> Accounts for R {
@@ -48,6 +49,21 @@ impl<R: NodeRouter> Accounts for R {
     ) -> Wait<Result<bool, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move { bindings::replace(&*rows, &agent, old.as_ref(), new.as_ref()).await })
+    }
+
+    fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>> {
+        let node = self.services().clone();
+        Box::pin(async move {
+            let change =
+                passwords::change(&*node.rows, &node.centers, &agent, (&old, &new), node.runtime.now());
+            let timeout = node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
+            let result = match select(Box::pin(change), timeout).await {
+                Either::Left((result, _)) => result,
+                Either::Right(_) => Err(RequestError::Unknown),
+            };
+            node.access.note_people(node.centers.accounts_revision());
+            result
+        })
     }
 
     fn all_nodes_support(&self, level: u32) -> bool {

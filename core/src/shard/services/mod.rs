@@ -123,7 +123,7 @@ impl NodeServices {
         let (rows, centers, access) = (self.rows.clone(), self.centers.clone(), self.access.clone());
         Box::pin(async move {
             let stored = people::put(&*rows, &centers, &agent, &person).await;
-            access.note_people(centers.people_seen());
+            access.note_people(centers.accounts_revision());
             stored
         })
     }

@@ -156,7 +156,7 @@ async fn keep_center(services: NodeServices) {
         if let Err(error) = versions::load(&*services.rows, &services.centers).await {
             tracing::debug!(%error, "could not read the configuration; keeping the active version");
         }
-        services.access.note_people(services.centers.people_seen());
+        services.access.note_people(services.centers.accounts_revision());
         if let Err(error) = revocations::load(&*services.rows, &services.access).await {
             tracing::debug!(%error, "cannot read revocations; the known ones stay active");
         }

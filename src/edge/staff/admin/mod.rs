@@ -2,6 +2,7 @@
 //! admin for every path under the prefix, so handlers do not check roles. The staff and ops listeners serve it;
 //! the public listener and edges do not.
 
+mod agents;
 pub mod audit;
 mod extract;
 pub mod guard;
@@ -11,6 +12,7 @@ use utoipa_axum::router::OpenApiRouter;
 use crate::center::Center;
 use crate::edge::resource::Routes;
 use crate::json::errors::{Code, Problem};
+pub use agents::sign_out_devices;
 pub use extract::{IdempotencyKey, LargeBody, RawBody};
 
 /// The storage level of audit entries, holds, erasures and password overrides.
@@ -20,6 +22,7 @@ pub const LEVEL: u32 = 3;
 pub fn routes() -> Routes {
     OpenApiRouter::new()
         // One line per resource.
+        .merge(agents::routes())
         .merge(audit::routes())
 }
 

@@ -3,6 +3,7 @@
 
 mod accounts;
 mod identities;
+mod password;
 mod providers;
 
 use std::sync::Arc;
@@ -10,14 +11,15 @@ use std::sync::Arc;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_audit::{Class, Outcome};
 
 use crate::agent::event::AgentAct;
 use crate::center::sign_in::Revocation;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
-use crate::edge::auth::attempts::Who;
-use crate::edge::auth::callers::{Renewal, password_mark};
-use crate::edge::http::{Address, Body};
+use crate::edge::auth::attempts::{Attempt, Who};
+use crate::edge::auth::callers::{Origin, Renewal, password_mark};
+use crate::edge::http::Body;
 use crate::edge::live::jobs;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::bodies;
@@ -33,7 +35,8 @@ use crate::types::{AgentId, Time};
 const CREDENTIAL_BYTES: usize = 4_096;
 
 pub(super) fn routes() -> Routes {
-    handlers![sign_in, renew, sign_out].merge(providers::routes()).merge(identities::routes())
+    let routes = handlers![sign_in, renew, sign_out];
+    routes.merge(password::routes()).merge(providers::routes()).merge(identities::routes())
 }
 
 /// Sign in on a device
@@ -46,11 +49,11 @@ pub(super) fn routes() -> Routes {
 async fn sign_in(
     shared: SharedState,
     router: StaffBackend,
-    Address(address): Address,
+    origin: Origin,
     Body(body): Body<bodies::SignIn>,
 ) -> Result<Response, Problem> {
     if body.code.is_some() {
-        return sign_in_with_provider(&shared, &router, body).await;
+        return sign_in_with_provider(&shared, &router, &origin, body).await;
     }
     let typed = body.agent.ok_or_else(|| Problem::malformed("agent", "Please enter your name."))?;
     let password =
@@ -60,10 +63,15 @@ async fn sign_in(
     }
     // Use the configured spelling, so that all variants of a name share one rate limit.
     let center = shared.router.center();
-    let name = center.agent(&typed).map_or_else(|| fold(&typed), |(agent, _)| agent.0.clone());
-    let attempt = Who { agent: &name, device: body.device.as_deref(), address };
+    let account = center.agent(&typed).map(|(agent, _)| agent);
+    let name = account.map_or_else(|| fold(&typed), |agent| agent.0.clone());
+    let attempt = Who { agent: &name, device: body.device.as_deref(), address: origin.address };
     let device = device(&shared, attempt.device)?;
-    let allowed = verify_password(&shared, attempt, password).await;
+    let allowed = verify_password(&shared, attempt, password).await.map(|(verified, hash)| {
+        verified.good(attempt, shared.runtime.monotonic());
+        password_mark(&hash)
+    });
+    record_sign_in(&shared, &origin, account, ("password", &device), allowed.is_ok());
     // The name is untrusted input, so truncate it for the audit log.
     let who: String = name.chars().take(64).filter(|c| !c.is_control()).collect();
     shared.audit(format!("agent:{who}"), "sign_in", device.clone(), allowed.is_ok());
@@ -78,15 +86,39 @@ async fn sign_in(
 async fn sign_in_with_provider(
     shared: &Arc<ApiState>,
     router: &Arc<dyn StaffRouter>,
+    origin: &Origin,
     body: bodies::SignIn,
 ) -> Result<Response, Problem> {
     let device = device(shared, body.device.as_deref())?;
     let found = providers::complete_sign_in(shared, router.as_ref(), body, &device).await;
     let who = found.as_ref().map_or_else(|_| "agent:".to_owned(), |(agent, _)| format!("agent:{}", agent.0));
     shared.audit(who, "sign_in", device.clone(), found.is_ok());
+    let account = found.as_ref().ok().map(|(agent, _)| agent);
+    record_sign_in(shared, origin, account, ("sso", &device), found.is_ok());
     let (agent, renewal) = found?;
     jobs::sign_in((shared, router), &agent, &device).await?;
     Ok(Json(issue_token(shared, &agent, &device, renewal)?).into_response())
+}
+
+/// Stores the audit entry of a sign-in. It omits an unknown name, which may be a password, and the device of a
+/// failed attempt, which anyone can choose.
+fn record_sign_in(
+    shared: &ApiState,
+    origin: &Origin,
+    account: Option<&AgentId>,
+    (method, device): (&str, &str),
+    allowed: bool,
+) {
+    let event = match account {
+        Some(agent) => origin.event(format!("agent:{}", agent.0), "sign_in"),
+        None => origin.anonymous("sign_in"),
+    };
+    let event = event.detail(method);
+    if allowed {
+        shared.audit_entry(Class::Access, &event.object(device), Outcome::Done);
+    } else if let Some(log) = shared.audit_log.get() {
+        log.record_repeated(&event);
+    }
 }
 
 /// Issues a token for a device, unless its password or identity provider is no longer valid.
@@ -107,6 +139,7 @@ pub fn issue_token(
         device: device.to_owned(),
         roles: known.roles.iter().map(|role| (*role).into()).collect(),
         expires_at: Moment(expires),
+        must_change_password: renewal.is_temporary(known).then_some(true),
     })
 }
 
@@ -124,7 +157,7 @@ async fn sign_in_end(
 
 /// Revokes on all nodes every token issued so far: those of one device, whose current sign-in ends at the
 /// given time, or those of all devices.
-async fn revoke(
+pub(super) async fn revoke(
     shared: &ApiState,
     router: &dyn StaffRouter,
     agent: &AgentId,
@@ -135,20 +168,21 @@ async fn revoke(
     Ok(router.revoke(Revocation { agent: agent.clone(), device, cutoff }).await?)
 }
 
-/// Verifies a password. Returns the mark of the hash that it matched, which may have been replaced meanwhile.
-async fn verify_password(shared: &Arc<ApiState>, who: Who<'_>, password: String) -> Result<u64, Problem> {
+/// Verifies a password. Returns the attempt, which still counts against the rate limit, and the hash that
+/// matched, which may have been replaced meanwhile.
+async fn verify_password<'a>(
+    shared: &'a ApiState,
+    who: Who<'_>,
+    password: String,
+) -> Result<(Attempt<'a>, String), Problem> {
     let attempt = shared.attempts.begin(who, shared.runtime.monotonic())?;
     let center = shared.router.center();
     let known =
         center.agents.get(&AgentId(who.agent.to_owned())).filter(|known| center.takes_password(known));
-    let hash = known.map(|known| known.password.clone());
-    let mark = hash.as_deref().map_or(0, password_mark);
-    match shared.passwords.verify(hash, password).await {
-        Ok(true) => {
-            attempt.good(who, shared.runtime.monotonic());
-            Ok(mark)
-        }
-        Ok(false) => {
+    let hash = known.map(|known| known.effective_password().to_owned());
+    match shared.passwords.verify(hash.clone(), password).await.map(|is_match| hash.filter(|_| is_match)) {
+        Ok(Some(hash)) => Ok((attempt, hash)),
+        Ok(None) => {
             attempt.wrong(shared.runtime.monotonic());
             Err(Code::SignInFailed.into())
         }
@@ -197,6 +231,6 @@ async fn sign_out(shared: SharedState, router: StaffBackend, caller: Staff) -> R
     let act = AgentAct::SignOut { device: device.to_owned() };
     router.ask_agent(agent.clone(), shared.draw_id(), act).await?;
     revoked?;
-    shared.audit(caller.name(), "sign_out", device.to_owned(), true);
+    shared.audit_access(&caller.event("sign_out").object(device), true);
     Ok(StatusCode::NO_CONTENT.into_response())
 }

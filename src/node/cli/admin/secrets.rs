@@ -3,16 +3,15 @@
 use std::io::{BufRead as _, IsTerminal as _};
 
 use anyhow::bail;
-use argon2::password_hash::PasswordHasher as _;
 use aws_lc_rs::digest::{SHA256, digest};
 use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 
+use crate::edge::auth::password;
 use crate::node::cli::Wrong;
 use crate::node::exit::Exit;
-use crate::text::normalize::composed;
 
 /// Shortest password that is hashed, characters.
-const SHORTEST: usize = 8;
+const SHORTEST: usize = password::MIN_CHARS;
 
 /// Reads a password and prints its hash.
 pub fn hash_password() -> anyhow::Result<Exit> {
@@ -26,8 +25,7 @@ pub fn hash_password() -> anyhow::Result<Exit> {
 
 /// The hash of a password as the contact center's configuration holds it: argon2id in PHC form.
 pub fn hash(password: &str) -> anyhow::Result<String> {
-    let hash = argon2::Argon2::default().hash_password(composed(password).as_bytes());
-    hash.map(|hash| hash.to_string()).map_err(|error| anyhow::anyhow!("cannot hash the password: {error}"))
+    password::hash(password).map_err(|error| anyhow::anyhow!("cannot hash the password: {error}"))
 }
 
 /// Makes a key, prints it and its hash.

@@ -1,7 +1,7 @@
 //! `[agent.NAME]`: an agent, supervisor or admin.
 
 use super::roles::{AgentRoles, StaffRole};
-use crate::center::reader::formats::{Integer, List, NonEmpty, Reference, TITLE, Text};
+use crate::center::reader::formats::{Flag, Integer, List, NonEmpty, Reference, TITLE, Text};
 use crate::center::reader::{Requirement, Section, Table};
 use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
 use crate::center::values::LEVEL_2_AGENT_NAME;
@@ -45,6 +45,12 @@ pub struct Agent {
     /// Empty if it is not set.
     #[key(Text(512).check(check_hash), name = "password_hash", hidden)]
     pub password: String,
+    /// Whether `password_hash` is a temporary password, which the agent must change before doing anything else.
+    #[key(Flag)]
+    pub temporary_password: bool,
+    /// The hash of the password that the agent chose in place of the configured one. It is not in the file.
+    #[key(skip)]
+    pub own_password: Option<String>,
 }
 
 impl Agent {
@@ -60,6 +66,18 @@ impl Agent {
                 .at("password_hash")
                 .require(Requirement::Section { section: "sign_in", message: "is missing" });
         }
+    }
+
+    /// The hash that a sign-in must match; empty without a password.
+    #[must_use]
+    pub fn effective_password(&self) -> &str {
+        self.own_password.as_deref().unwrap_or(&self.password)
+    }
+
+    /// Whether the agent's password is still the temporary one.
+    #[must_use]
+    pub const fn must_change_password(&self) -> bool {
+        self.temporary_password && self.own_password.is_none()
     }
 
     /// The queues from which the agent is offered customers: none without the role `agent`.

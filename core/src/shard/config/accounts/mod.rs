@@ -10,9 +10,9 @@ use crate::shard::api::RequestError;
 use crate::store::rows::{ReadError, Refused, Rows, Slice, Swap, Table, WriteError};
 
 /// Attempts at a compare-and-set that other nodes keep winning.
-const ATTEMPTS: usize = 20;
+pub(super) const ATTEMPTS: usize = 20;
 /// The result when all attempts are lost.
-const CONTENDED: RequestError = RequestError::Busy { retry_ms: 1_000 };
+pub(super) const CONTENDED: RequestError = RequestError::Busy { retry_ms: 1_000 };
 
 /// One row of the `config` table.
 struct Cell {
@@ -42,18 +42,23 @@ impl Cell {
     /// Compare-and-set; `false` if the row does not hold `old`.
     async fn swap(&self, rows: &dyn Rows, old: Option<Bytes>, new: Vec<u8>) -> Result<bool, RequestError> {
         let key = (self.partition.clone(), vec![self.key].into());
-        match rows.compare_and_set(Table::Config, key, old, new.into()).await {
-            Ok(swap) => Ok(swap == Swap::Won),
-            Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
-            Err(WriteError::Refused(Refused::Full)) => Err(RequestError::Full),
-            Err(WriteError::Refused(Refused::Busy)) => Err(CONTENDED),
-            Err(WriteError::Refused(Refused::Closing)) => Err(RequestError::Closing),
-        }
+        swapped(rows.compare_and_set(Table::Config, key, old, new.into()).await)
+    }
+}
+
+/// Whether a compare-and-set won.
+pub(super) fn swapped(result: Result<Swap, WriteError>) -> Result<bool, RequestError> {
+    match result {
+        Ok(swap) => Ok(swap == Swap::Won),
+        Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
+        Err(WriteError::Refused(Refused::Full)) => Err(RequestError::Full),
+        Err(WriteError::Refused(Refused::Busy)) => Err(CONTENDED),
+        Err(WriteError::Refused(Refused::Closing)) => Err(RequestError::Closing),
     }
 }
 
 /// Logs why a row could not be read; the client is asked to retry.
-fn unreadable(error: impl std::fmt::Display) -> RequestError {
+pub(super) fn unreadable(error: impl std::fmt::Display) -> RequestError {
     tracing::warn!(%error, "cannot read stored sign-in state");
     RequestError::Unknown
 }

@@ -1,0 +1,145 @@
+//! The passwords that agents chose themselves. They are not in the configuration, where the next `apply` would
+//! revert them. Each change is a numbered row, so a node reads on from the newest that it knows.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use sha2::{Digest as _, Sha256};
+
+use super::accounts::{ATTEMPTS, CONTENDED, swapped, unreadable};
+use super::centers::Centers;
+use crate::center::Center;
+use crate::shard::api::RequestError;
+use crate::shard::api::access::PasswordOverride;
+use crate::store::journal::keys::number;
+use crate::store::reading;
+use crate::store::rows::{ReadError, Rows, Table};
+use crate::types::{AgentId, Time};
+
+const PARTITION: Bytes = Bytes::from_static(b"passwords");
+
+/// The storage level of these rows.
+const LEVEL: u32 = 3;
+
+/// The newest override of each agent.
+pub(super) type Overrides = BTreeMap<AgentId, PasswordOverride>;
+
+/// A fingerprint of a password's hash. Tokens carry it, so that a new password ends those of the old one.
+#[must_use]
+pub fn password_mark(hash: &str) -> u64 {
+    Sha256::digest(hash.as_bytes()).iter().take(8).fold(0, |mark, byte| mark << 8 | u64::from(*byte))
+}
+
+/// Applies each override whose configured hash is still active.
+pub(super) fn apply(center: &mut Center, overrides: &Overrides) {
+    for (name, own) in overrides {
+        if let Some(agent) = center.agents.get_mut(name)
+            && password_mark(&agent.password) == own.configured
+        {
+            agent.own_password = Some(own.hash.clone());
+        }
+    }
+}
+
+/// Reads the changes that this node does not know yet.
+///
+/// # Errors
+/// The store does not respond, or holds a row that this release cannot read.
+pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
+    if centers.current().level >= LEVEL {
+        let (last, changed) = read_after(rows, centers.passwords_seen()).await?;
+        if !changed.is_empty() {
+            centers.add_passwords(last, changed);
+        }
+    }
+    Ok(())
+}
+
+/// Replaces an agent's effective hash `old` by `new`. Returns false if it is neither.
+///
+/// # Errors
+/// The outcome is unknown, or the write was rejected.
+pub async fn change(
+    rows: &dyn Rows,
+    centers: &Centers,
+    agent: &AgentId,
+    (old, new): (&str, &str),
+    at: Time,
+) -> Result<bool, RequestError> {
+    for _ in 0..ATTEMPTS {
+        load(rows, centers).await.map_err(unreadable)?;
+        // In this order, a concurrent load can only make the write lose.
+        let (last, center) = (centers.passwords_seen(), centers.current());
+        let Some(known) = center.agents.get(agent) else { return Ok(false) };
+        if known.effective_password() != old {
+            return Ok(known.effective_password() == new);
+        }
+        let configured = password_mark(&known.password);
+        // Whether this write or another node's wins, the next round reads the result.
+        append(rows, last, &PasswordOverride { agent: agent.clone(), hash: new.to_owned(), configured, at })
+            .await?;
+    }
+    Err(CONTENDED)
+}
+
+/// The newest override of each agent, for an export.
+///
+/// # Errors
+/// The store does not respond, or holds a row that this release cannot read.
+pub async fn password_overrides(rows: &dyn Rows) -> Result<Vec<PasswordOverride>, ReadError> {
+    Ok(read_after(rows, 0).await?.1.into_values().collect())
+}
+
+/// Stores exported overrides, except where the agent has the same or a newer one. Returns how many it stored.
+/// The caller checks the storage level, and then has the node read the configuration again.
+///
+/// # Errors
+/// The outcome is unknown, or a write was rejected; a retry is safe.
+pub async fn restore_password_overrides(
+    rows: &dyn Rows,
+    exported: &[PasswordOverride],
+) -> Result<usize, RequestError> {
+    let (mut last, mut known) = read_after(rows, 0).await.map_err(unreadable)?;
+    let (mut stored, mut lost) = (0, 0);
+    for new in exported {
+        while known.get(&new.agent).is_none_or(|old| old.at < new.at) {
+            if append(rows, last, new).await? {
+                (last, stored, lost) = (last + 1, stored + 1, 0);
+                known.insert(new.agent.clone(), new.clone());
+                continue;
+            }
+            lost += 1;
+            if lost >= ATTEMPTS {
+                return Err(CONTENDED);
+            }
+            let (newest, changed) = read_after(rows, last).await.map_err(unreadable)?;
+            last = newest;
+            known.extend(changed);
+        }
+    }
+    Ok(stored)
+}
+
+/// The number of the last row, and the overrides after the row `seen`. An unreadable row is an error, because
+/// skipping it would make the previous password valid again.
+async fn read_after(rows: &dyn Rows, seen: u64) -> Result<(u64, Overrides), ReadError> {
+    let (mut last, mut overrides) = (seen, Overrides::new());
+    for row in reading::partition(rows, Table::Config, PARTITION, key(seen + 1)).await? {
+        let own =
+            PasswordOverride::from_bytes(&row.value).map_err(|why| ReadError(format!("passwords: {why}")))?;
+        overrides.insert(own.agent.clone(), own);
+        last = number(&row.clustering);
+    }
+    Ok((last, overrides))
+}
+
+/// Returns false if the row after `last` exists.
+async fn append(rows: &dyn Rows, last: u64, new: &PasswordOverride) -> Result<bool, RequestError> {
+    swapped(
+        rows.compare_and_set(Table::Config, (PARTITION, key(last + 1)), None, new.to_bytes().into()).await,
+    )
+}
+
+fn key(number: u64) -> Bytes {
+    Bytes::copy_from_slice(&number.to_be_bytes())
+}

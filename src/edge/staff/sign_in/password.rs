@@ -1,0 +1,94 @@
+//! Changing one's own password.
+
+use axum::Json;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{CREDENTIAL_BYTES, issue_token, verify_password};
+use crate::edge::auth::Staff;
+use crate::edge::auth::attempts::Who;
+use crate::edge::auth::callers::{Renewal, password_mark};
+use crate::edge::auth::password::MIN_CHARS;
+use crate::edge::http::Body;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::admin::{require_level, sign_out_devices};
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::SignedIn;
+use crate::text::normalize::composed;
+
+const ACTION: &str = "password_change";
+
+pub(super) fn routes() -> Routes {
+    handlers![change_password]
+}
+
+/// The caller's current and new password.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PasswordChange {
+    current: String,
+    /// At least 8 characters, and not the current password.
+    new: String,
+}
+
+impl PasswordChange {
+    fn validate(&self) -> Result<(), Problem> {
+        let fields = [("current", &self.current), ("new", &self.new)];
+        if let Some((field, _)) = fields.iter().find(|(_, text)| text.len() > CREDENTIAL_BYTES) {
+            return Err(Problem::too_large(field, CREDENTIAL_BYTES as u64));
+        }
+        let new = composed(&self.new);
+        if new.chars().count() < MIN_CHARS {
+            let detail = format!("The new password must have at least {MIN_CHARS} characters.");
+            return Err(Problem::field(Code::Malformed, "new", detail));
+        }
+        if new == composed(&self.current) {
+            return Err(Problem::malformed("new", "The new password must differ from the current one."));
+        }
+        Ok(())
+    }
+}
+
+/// Change the caller's password
+///
+/// Ends every token that the old password gave, on all devices; the response has a new one for this device.
+/// Each attempt counts against the rate limit of sign-ins. After a 503, the change may have been made: if the
+/// retry gets a 401, sign in with the new password. Requires storage level 3.
+#[utoipa::path(post, path = "/v1/agents/me/password", tag = "agents", request_body = PasswordChange,
+    responses((status = 200, body = SignedIn), (status = 403, description = "wrong_password"),
+        (status = 409, description = "no_password, level_too_low"), (status = 429, description = "too_many_attempts")))]
+async fn change_password(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Body(body): Body<PasswordChange>,
+) -> Result<Json<SignedIn>, Problem> {
+    let ((agent, device), center) = (caller.agent()?, shared.router.center());
+    let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
+    let known =
+        center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
+    require_level(&center)?;
+    body.validate()?;
+    let event = caller.event(ACTION).object(caller.name());
+    let who = Who { agent: &agent.0, device: Some(device), address: caller.origin.address };
+    // A successful attempt stays counted too, because each change stores a row.
+    let (_, old) = verify_password(&shared, who, body.current).await.map_err(|problem| {
+        shared.audit_repeated(&event);
+        match problem.code {
+            Code::SignInFailed => Problem { field: Some("current".into()), ..Code::WrongPassword.into() },
+            _ => problem,
+        }
+    })?;
+    let new = shared.passwords.hash(body.new).await?;
+    let mark = if renewal.is_by_password(known) { password_mark(&new) } else { renewal.mark };
+    let change = async {
+        let is_changed = router.change_password(agent.clone(), old, new).await?;
+        if is_changed { Ok(()) } else { Err(Code::TokenExpired.into()) }
+    };
+    shared.audit_change(event, change).await?;
+    // Their tokens have ended, so a failure only leaves them listed as signed in until they time out.
+    if let Err(error) = sign_out_devices(&shared, router.as_ref(), agent, Some(device)).await {
+        tracing::warn!(agent = agent.0, %error, "cannot sign out the other devices after a password change");
+    }
+    issue_token(&shared, agent, device, Renewal { mark, ..renewal }).map(Json)
+}
