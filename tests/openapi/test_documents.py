@@ -18,6 +18,7 @@ from openapi_spec_validator.validation.exceptions import DuplicateOperationIDErr
 from routing import capacity, routing
 from tags import tags_and_deadlines
 
+import admin
 import reports
 
 CONFIGURATION = """
@@ -212,6 +213,7 @@ class Documents(unittest.TestCase):
         notifications.tour(all_documents)
         sending.tour(all_documents)
         reports.tour(all_documents)
+        admin.tour(all_documents)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")
