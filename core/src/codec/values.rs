@@ -32,6 +32,17 @@ impl<F> Field<F> for u128 {
     }
 }
 
+/// A byte string.
+impl<F> Field<F> for bytes::Bytes {
+    fn put(&self, row: &mut Writer<'_, F>, key: u64) {
+        row.bytes(key, self);
+    }
+
+    fn get(row: &Fields<'_, F>, key: u64) -> Decoded<Self> {
+        row.bytes(key).map(Self::copy_from_slice)
+    }
+}
+
 /// The number 1; omitted when `false`.
 impl<F> Field<F> for bool {
     fn put(&self, row: &mut Writer<'_, F>, key: u64) {

@@ -10,12 +10,14 @@
 //! | `view` | A [`Contact`]: a profile together with the profiles that were merged into it |
 //! | [`matching`] | Selects the contact for a set of identifiers |
 //! | [`edit`], [`merge`] | Changes to profiles |
+//! | [`import`] | Which copies from another store replace stored ones |
 //! | `request`, `validate` | What the directory is asked, with its results and errors; the checks of input |
 
 mod address;
 mod block;
 pub mod edit;
 mod identifier;
+pub mod import;
 pub mod limits;
 pub mod matching;
 pub mod merge;

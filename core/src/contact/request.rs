@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use super::import::{ContactImport, ContactImported};
 use super::{Contact, EntryId, Identifier};
 use crate::codec::interned::get_field_name;
 use crate::codec::{Redacted, Row, not_redacted};
@@ -258,6 +259,8 @@ pub enum ContactError {
 pub enum ContactRequest {
     #[peer(1)]
     Identify(#[peer(2)] Identify),
+    #[peer(251)]
+    Import(#[peer(251)] ContactImport),
     #[peer(2)]
     Change(#[peer(3)] ChangeRequest),
 }
@@ -268,6 +271,8 @@ pub enum ContactRequest {
 pub enum Outcome {
     #[peer(1)]
     Identified(#[peer(2)] Identification),
+    #[peer(251)]
+    Imported(#[peer(251)] ContactImported),
     #[peer(2)]
     Written(#[peer(3)] Written),
     #[peer(3)]

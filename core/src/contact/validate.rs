@@ -43,7 +43,7 @@ const fn malformed(field: &'static str, wants: &'static str) -> ContactError {
     ContactError::Malformed { field, wants }
 }
 
-fn check_size(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
+pub(super) fn check_size(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
     if size > limit { Err(too_large(field, limit)) } else { Ok(()) }
 }
 
@@ -88,7 +88,7 @@ fn check_edit(edit: &Edit) -> Result<(), ContactError> {
     }
 }
 
-fn check_item(item: &NewItem, now: Time) -> Result<(), ContactError> {
+pub(super) fn check_item(item: &NewItem, now: Time) -> Result<(), ContactError> {
     if !is_key(&item.kind) {
         return Err(malformed("kind", "must be 1 to 64 characters without control characters"));
     }

@@ -8,6 +8,7 @@ use crate::codec::Redacted;
 use crate::limits;
 use crate::masking::{Keys, Masked, Masks};
 use crate::session::Draft;
+use crate::session::event::Event;
 use crate::session::input::ActRequest;
 
 /// What was masked in an event.
@@ -36,6 +37,15 @@ pub(crate) fn apply<'a>(request: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActR
     let (mut masked, mut masker) = (request.clone(), Masker { masks, report: MaskReport::default() });
     masked.act.texts_mut(|field, text| masker.visit(field, text));
     (Cow::Owned(masked), masker.report)
+}
+
+impl Event {
+    /// Masks an event that did not come from an act, because it is imported.
+    pub fn mask(&mut self, masks: &Masks) {
+        let mut masker = Masker { masks, report: MaskReport::default() };
+        self.what.texts_mut(|field, text| masker.visit(field, text));
+        self.masked = self.masked.saturating_add(masker.report.places());
+    }
 }
 
 impl MaskReport {

@@ -1,6 +1,7 @@
 //! Prepares an act for a decision: normalizes its texts, validates them, and masks sensitive values.
 //! `Act::texts_mut` lists the texts once, for both normalization and masking.
 
+mod events;
 pub(super) mod mask;
 mod messaging;
 mod normalize;

@@ -35,6 +35,9 @@ pub trait Accounts {
     /// this node on return, and on the others at their next poll. The caller checks the storage level.
     fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
 
+    /// The stored nickname and groups of a single sign-on user.
+    fn person(&self, agent: &AgentId) -> Option<crate::center::Person>;
+
     /// Whether every node of the cluster runs a release that supports a level, raised or not.
     fn all_nodes_support(&self, level: u32) -> bool;
 }

@@ -27,7 +27,7 @@ pub fn identification(outcome: Outcome) -> Result<Identification, DirectoryError
     match outcome {
         Outcome::Identified(identification) => Ok(identification),
         Outcome::Rejected(error) => Err(error.into()),
-        Outcome::Written(_) => Err(RequestError::Unknown.into()),
+        Outcome::Written(_) | Outcome::Imported(_) => Err(RequestError::Unknown.into()),
     }
 }
 
@@ -36,6 +36,6 @@ pub fn written(outcome: Outcome) -> Result<Written, DirectoryError> {
     match outcome {
         Outcome::Written(written) => Ok(written),
         Outcome::Rejected(error) => Err(error.into()),
-        Outcome::Identified(_) => Err(RequestError::Unknown.into()),
+        Outcome::Identified(_) | Outcome::Imported(_) => Err(RequestError::Unknown.into()),
     }
 }

@@ -154,6 +154,7 @@ pub enum Msg {
     /// Say when the journals of the active list have been read.
     Recovered(oneshot::Sender<()>),
     Published(PublishedQuery),
+    Import(Box<super::background::import::ToImporter>),
     /// The maintenance jobs have used up their timestamps, so the shard needs a new epoch.
     RenewEpoch,
     /// End, when nothing is in flight any more or so much time has passed. Nothing new is decided.

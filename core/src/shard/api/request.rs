@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::background::import::{RecordImport, RecordImported};
 use super::overview::Overview;
 use super::queues::QueueStatus;
 use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
@@ -54,6 +55,9 @@ pub enum Request {
     /// Waits until the next owner of a shard that was released in `epoch` has loaded its active journals.
     #[peer(8)]
     Recovered { #[peer(11)] shard: u16, #[peer(12)] epoch: Epoch },
+    /// Stores a part of a record from another store.
+    #[peer(251)]
+    Import(#[peer(251)] Box<RecordImport>),
     /// Sent to the contact directory.
     #[peer(120)]
     Contact(#[peer(120)] Box<ContactRequest>),
@@ -95,6 +99,7 @@ impl Request {
             | Self::QueueStats
             | Self::StoreAnswers
             | Self::Overview => place::shard_of_matchmaker(shards),
+            Self::Import(import) => place::shard_of_journal(&import.journal, shards),
             Self::Contact(_) => place::shard_of_directory(shards),
             Self::Recovered { shard, .. } => (*shard).min(shards.saturating_sub(1)),
         }
@@ -125,6 +130,8 @@ pub enum Response {
     Queues(#[peer(12)] BTreeMap<String, QueueStatus>),
     #[peer(120)]
     Contact(#[peer(120)] Box<Outcome>),
+    #[peer(251)]
+    Imported(#[peer(251)] RecordImported),
     /// Success, for a request without a result.
     #[peer(8)]
     Yes,
@@ -181,6 +188,8 @@ of_kind! {
     into_reopened -> (SessionId, Receipt): Self::Reopened { session, receipt } => (session, receipt);
     /// The chain of the published events.
     into_published -> Chain: Self::Published(chain) => chain;
+    /// The result of an import.
+    into_imported -> RecordImported: Self::Imported(imported) => imported;
     /// All queues.
     into_queues -> BTreeMap<String, QueueStatus>: Self::Queues(queues) => queues;
     /// Conversations and agents.

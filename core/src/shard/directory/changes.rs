@@ -187,16 +187,22 @@ impl Directory {
                 )
             }
         };
-        // An item never changes, so one stamp for each epoch is enough.
-        for mutation in rows::put_item(&item, self.next_stamp(0)?) {
-            self.write(vec![mutation]).await;
-        }
-        let (subject, state) = (Subject::Item(id), ChangeState::Item);
-        let change = changes::Change { at: item.at, subject, seq: Seq(0), state, unit: item.unit };
-        changes::announce(&*self.services.rows, &*self.services.runtime, change).await;
+        self.store_item(&item).await?;
         let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
         let created = decision.is_some_and(|decision| decision.created);
         Ok(Written { created, entry: Some(id), ..Written::of(&contact) })
+    }
+
+    /// Stores an item and announces it.
+    pub(super) async fn store_item(&self, item: &Item) -> Attempt<()> {
+        // An item never changes, so one stamp for each epoch is enough.
+        for mutation in rows::put_item(item, self.next_stamp(0)?) {
+            self.write(vec![mutation]).await;
+        }
+        let (subject, state) = (Subject::Item(item.id), ChangeState::Item);
+        let change = changes::Change { at: item.at, subject, seq: Seq(0), state, unit: item.unit.clone() };
+        changes::announce(&*self.services.rows, &*self.services.runtime, change).await;
+        Ok(())
     }
 }
 

@@ -9,11 +9,13 @@
 //! | `selection` | Finds or creates the contact for a set of identifiers |
 //! | `links` | Identifies a conversation, or moves it to another contact |
 //! | `changes` | Edits, notes, merges, splits and items |
+//! | `import` | Contacts and links from another store |
 //! | `backfill` | Links the records that were created below level 3 |
 
 mod backfill;
 mod blocks;
 mod changes;
+mod import;
 mod links;
 mod locks;
 mod selection;
@@ -159,6 +161,7 @@ impl Directory {
         }
         match request {
             ContactRequest::Identify(identify) => self.identify(identify).await.map(Outcome::Identified),
+            ContactRequest::Import(import) => self.import(import).await.map(Outcome::Imported),
             ContactRequest::Change(change) => self.change(change).await.map(Outcome::Written),
         }
     }

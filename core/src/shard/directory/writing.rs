@@ -9,7 +9,7 @@ use crate::limits;
 use crate::store::contacts::rows;
 use crate::store::journal::lists::{K_MAX, stamp};
 use crate::store::rows::{Batch, Mutation};
-use crate::types::SessionId;
+use crate::types::{SessionId, Time};
 
 impl Directory {
     /// Whether a stamp is of an earlier epoch, so that an evicted directory could still overwrite its row.
@@ -52,12 +52,18 @@ impl Directory {
         self.store(Some(contact), contact.clone()).await
     }
 
+    /// Stores one profile that has changed now.
+    pub(super) async fn store_profile(&self, before: Option<&Profile>, after: Profile) -> Attempt<Profile> {
+        self.store_profile_as_of(before, after, self.services.runtime.now()).await
+    }
+
     /// Stores one profile: its new search terms first, and the deletion of old ones last. A profile is thus
     /// listed under every term that it holds, wherever the writes stop.
-    pub(super) async fn store_profile(
+    pub(super) async fn store_profile_as_of(
         &self,
         before: Option<&Profile>,
         mut after: Profile,
+        changed: Time,
     ) -> Attempt<Profile> {
         let stored = before.filter(|before| before.is_stored());
         let is_earlier = stored.is_some_and(|stored| self.is_earlier(stored.stamp));
@@ -77,7 +83,7 @@ impl Directory {
         let added: Vec<Mutation> = added.map(|term| rows::put_term(*term, &after)).collect();
         let removed: Vec<Mutation> =
             old.difference(&new).map(|term| rows::delete_term(*term, &after)).collect();
-        let listed = is_changed.then(|| rows::put_listed(&after, self.services.runtime.now()));
+        let listed = is_changed.then(|| rows::put_listed(&after, changed));
         self.write(added.into_iter().chain(listed).collect()).await;
         self.write(vec![rows::put_profile(&after)]).await;
         self.write(removed).await;

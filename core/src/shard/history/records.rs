@@ -15,8 +15,7 @@ use crate::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use crate::text::normalize::fold;
 use crate::types::{JournalId, SessionId, Time};
 
-/// No record is older than this. Without a floor, a `from` far in the past would read hundreds of empty
-/// months.
+/// The first month of every list. Imported records that are older are listed in it, under their true time.
 const FIRST_MONTH: Date = jiff::civil::date(2020, 1, 1);
 
 /// The start of that month.
@@ -79,10 +78,10 @@ pub fn next_month(at: Time) -> Time {
     Time(at.0 - at.0 % DAY).plus(DAY * u64::from(days_left))
 }
 
-/// The month of a moment, `YYYY-MM`, UTC.
+/// The month in which a record of this time is listed, `YYYY-MM`, UTC.
 #[must_use]
 pub fn month(at: Time) -> String {
-    date(at).strftime("%Y-%m").to_string()
+    date(at.max(FIRST_RECORD)).strftime("%Y-%m").to_string()
 }
 
 /// Reads one page of the list that a query asks for.
@@ -157,9 +156,9 @@ struct Walk {
 
 impl Walk {
     fn begin(query: &RecordQuery, now: Time) -> Self {
-        let newest = query.to.unwrap_or(Time(u64::MAX)).min(now.plus(86_400_000));
+        let newest = query.to.unwrap_or(Time(u64::MAX)).min(now.plus(86_400_000)).max(FIRST_RECORD);
         let default = months_back(date(now), limits::RECORDS_MONTHS);
-        let oldest = query.from.map_or(default, date).max(default.min(FIRST_MONTH));
+        let oldest = query.from.map_or(default, date).max(FIRST_MONTH);
         let start = query
             .to
             .map_or_else(Bytes::new, |to| index_key(Time(to.0), &JournalId::Session(SessionId([0; 16]))));
@@ -278,7 +277,7 @@ mod tests {
         let starts = std::iter::successors(Some(FIRST_RECORD), |at| Some(next_month(at.plus(1_234_567_890))));
         for (at, back) in starts.take(30).zip((0..30).rev()) {
             assert_eq!(date(at), months_back(jiff::civil::date(2022, 6, 1), back));
-            assert_ne!(month(at), month(at.moved(-1)));
+            assert_eq!(month(at) == month(at.moved(-1)), at == FIRST_RECORD);
         }
         assert_eq!(date(FIRST_RECORD), FIRST_MONTH);
     }

@@ -15,7 +15,9 @@ use crate::shard::api::parking::Paging;
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
 use crate::store::contacts::{ContactReader, Hasher};
-use crate::types::{MessageId, PartyId, Role, Seq, SessionId, Time};
+use crate::store::journal::record;
+use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
+use crate::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, Time};
 
 /// The most closed conversations that one request to reopen skips.
 const SKIPPED_MAX: usize = 256;
@@ -28,12 +30,39 @@ pub fn successor(hasher: &Hasher, session: SessionId) -> SessionId {
     SessionId(hasher.hash("thread", &[&session.0]).to_be_bytes())
 }
 
+/// The row that lists an imported conversation in its thread, because its id is a hash under the key of
+/// another store. `None` for the first conversation of a thread.
+#[must_use]
+pub fn list_imported(head: &Head) -> Option<Mutation> {
+    let list = imported_list(head.thread.filter(|first| *first != head.id)?);
+    Some(record::index(&list, "", head.started, &JournalId::Session(head.id), 1))
+}
+
+fn imported_list(first: SessionId) -> String {
+    format!("thread:{first}")
+}
+
+/// The id of the next conversation of a thread, which may be an imported one.
+async fn following(rows: &dyn Rows, hasher: &Hasher, head: &Head) -> Result<SessionId, ReadError> {
+    let slice = Slice {
+        table: Table::RecordIndex,
+        partition: record::index_partition(&imported_list(head.thread.unwrap_or(head.id)), ""),
+        from: bytes::Bytes::new(),
+        to: Some(record::index_key(head.started, &JournalId::Session(head.id))),
+        limit: 1,
+        bytes: usize::MAX,
+        reverse: true,
+    };
+    let later = rows.read(slice).await?.rows.pop().map(|row| record::parse_index_key(&row.clustering));
+    Ok(if let Some(Ok((_, JournalId::Session(id)))) = later { id } else { successor(hasher, head.id) })
+}
+
 /// Reads one page of the thread that begins with `first`.
 ///
 /// # Errors
 /// The cursor is invalid, or the store does not respond.
 pub async fn list(
-    heads: &ContactReader,
+    (rows, heads): (&dyn Rows, &ContactReader),
     hasher: &Hasher,
     first: SessionId,
     paging: &Paging,
@@ -51,8 +80,8 @@ pub async fn list(
             page.cursor = Some(next.to_string());
             break;
         }
-        page.heads.push((next, head));
-        next = successor(hasher, next);
+        next = following(rows, hasher, &head).await.map_err(|_| RequestError::Unknown)?;
+        page.heads.push((head.id, head));
     }
     Ok(page)
 }

@@ -66,6 +66,10 @@ impl<R: NodeRouter> Accounts for R {
         })
     }
 
+    fn person(&self, agent: &AgentId) -> Option<crate::center::Person> {
+        self.services().centers.person(agent)
+    }
+
     fn all_nodes_support(&self, level: u32) -> bool {
         self.services().levels.is_supported(level)
     }

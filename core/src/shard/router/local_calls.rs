@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::limits;
 use crate::runtime::oneshot;
 use crate::session::input::ActRequest;
+use crate::shard::api::background::import::ToImporter;
 use crate::shard::api::contacts::ToDirectory;
 use crate::shard::api::messages::{
     PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
@@ -77,6 +78,11 @@ impl LocalCalls {
                 let (reply, answer) = oneshot::channel();
                 let sent = self.local_shards.published(PublishedQuery { journal, load, reply });
                 answered(sent, answer, Response::Published)
+            }
+            Request::Import(request) => {
+                let (reply, answer) = oneshot::channel();
+                let sent = self.local_shards.import(ToImporter { request: *request, reply });
+                answered(sent, answer, Response::Imported)
             }
             Request::Recovered { shard, .. } => self.recovered(shard),
             // No worker knows these: `server` says them for its node.

@@ -145,6 +145,7 @@ impl<R: NodeRouter> ParkingLists for R {
 
     fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>> {
         let (heads, hasher) = (self.services().contacts(), self.services().hasher.clone());
-        Box::pin(async move { threads::list(&heads, &hasher, first, &paging).await })
+        let rows = self.services().rows.clone();
+        Box::pin(async move { threads::list((&*rows, &heads), &hasher, first, &paging).await })
     }
 }

@@ -8,6 +8,7 @@ use parking_lot::RwLock;
 use crate::contact::{ContactRequest, Identification, Identify, Outcome};
 use crate::limits;
 use crate::runtime::{mpsc, oneshot, watch};
+use crate::shard::api::background::import::ToImporter;
 use crate::shard::api::contacts::{DirectoryError, ToDirectory, identification};
 use crate::shard::api::messages::{Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::{RequestError, Wait, place};
@@ -127,6 +128,12 @@ impl LocalShards {
     pub fn published(&self, query: PublishedQuery) -> Result<(), Unsent<()>> {
         let shard = place::shard_of_journal(&query.journal, self.count());
         self.send(shard, Msg::Published(query)).map_err(|unsent| unsent.map(drop))
+    }
+
+    /// Asks a worker of this node to store a part of an imported record.
+    pub fn import(&self, message: ToImporter) -> Result<(), Unsent<()>> {
+        let shard = place::shard_of_journal(&message.request.journal, self.count());
+        self.send(shard, Msg::Import(Box::new(message))).map_err(|unsent| unsent.map(drop))
     }
 
     /// Asks a worker of this node to end its epoch, and waits for room in its queue.

@@ -124,6 +124,7 @@ enum Completion {
     WakePermitExpired(Key),
     Dormancy(Key, dormant::DormancyStep),
     Archived(JournalId),
+    Imported(Key),
     /// The download of an attachment ended.
     Downloaded(Key, Seq),
     /// An outbound request ended, with or without a response.
@@ -375,6 +376,7 @@ impl Worker {
                 self.notify_recovered();
             }
             Msg::Published(query) => self.report_published(journals, query),
+            Msg::Import(message) => self.import(journals, *message),
             Msg::RenewEpoch => self.stamps.use_up(),
             Msg::Stop(done, within) => self.begin_stop(journals, done, within),
         }
@@ -408,6 +410,7 @@ impl Worker {
             Completion::WakePermitExpired(key) => self.woken.release(&key),
             Completion::Dormancy(key, step) => self.on_dormancy_step(journals, key, step),
             Completion::Downloaded(key, attachment) => Self::on_downloaded(journals, &key, attachment),
+            Completion::Imported(key) => self.on_imported(journals, key),
             Completion::Archived(id) => self.on_archived(journals, &id),
             Completion::Outbound(key, outbound, answer) => {
                 self.on_outbound_response(journals, key, outbound, answer)

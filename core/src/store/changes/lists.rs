@@ -13,7 +13,7 @@ use crate::store::journal::record::index_partition;
 use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
 use crate::types::Time;
 
-/// The start of January 2020, the first month of each list. Older items are listed in that month.
+/// The start of January 2020, the first month of each list. Older entries are listed in that month.
 const FIRST_MONTH: Time = Time(1_577_836_800_000);
 
 const VERSION: u8 = 1;

@@ -79,6 +79,12 @@ pub fn rewrite_part(id: &JournalId, part: u32, events: &[(Seq, Bytes)], stamp: i
     stamped(put(id, part, encode_part(events)), stamp)
 }
 
+/// Stores a part that [`Parts`] has built on another node. `stamp` beats an earlier attempt to import it.
+#[must_use]
+pub fn import_part(id: &JournalId, part: u32, value: Bytes, stamp: i64) -> Mutation {
+    stamped(put(id, part, value.into()), stamp)
+}
+
 fn stamped(mut write: Mutation, stamp: i64) -> Mutation {
     if let Mutation::Put { timestamp, .. } = &mut write {
         *timestamp = stamp;

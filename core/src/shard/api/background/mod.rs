@@ -1,6 +1,7 @@
 //! The ports for background work: a source of journals on every node, and jobs that run on one node at a time.
 
 pub mod erasure;
+pub mod import;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

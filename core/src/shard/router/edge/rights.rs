@@ -49,6 +49,7 @@ impl PeerRights {
             Request::Contact(_) => Err(Denied("contact")),
             Request::Recovered { .. } => Err(Denied("recovered")),
             Request::Published { .. } => Err(Denied("journal")),
+            Request::Import(_) => Err(Denied("journal")),
             Request::StoreAnswers => Err(Denied("store")),
             Request::Overview => Err(Denied("overview")),
         }
@@ -83,6 +84,7 @@ impl PeerRights {
             | Response::WaitReport(_)
             | Response::Queues(_)
             | Response::Contact(_)
+            | Response::Imported(_)
             | Response::Yes
             | Response::Published(_)
             | Response::Overview(_)

@@ -12,6 +12,7 @@ use crate::codec::Peer;
 use crate::codec::tests::assert_covers;
 use crate::session::event::Notice;
 use crate::session::input::Act;
+use crate::shard::api::background::import::{RecordEnd, RecordImport};
 use crate::shard::api::request::Request;
 use crate::store::journal::Epoch;
 use crate::types::{JournalId, MessageId, Seq};
@@ -63,6 +64,12 @@ fn agent_acts() -> Vec<(&'static str, AgentAct)> {
     ]
 }
 
+fn an_import() -> RecordImport {
+    let end = Some(RecordEnd { last: Seq(3), state: vec![4].into(), earlier_parts: 5 });
+    let journal = JournalId::Agent(ann(), 4);
+    RecordImport { journal, part: 1, value: vec![1].into(), head: Some(vec![2].into()), end }
+}
+
 /// One of each request and of each act.
 pub(super) fn samples() -> Vec<(String, Request)> {
     let asked = |ask| Request::Change { who: a_customer(), session: SESSION, ask };
@@ -77,6 +84,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
         ("store", Request::StoreAnswers),
         ("overview", Request::Overview),
+        ("import", Request::Import(Box::new(an_import()))),
         ("published", Request::Published { journal: JournalId::Agent(ann(), 4), load: true }),
         ("reopen", Request::Reopen { session: SESSION, party: crate::types::PartyId(1) }),
     ];

@@ -2,6 +2,7 @@
 //! and its active-list row last of all, so that the next owner completes the work if this one fails.
 
 mod feed;
+mod import;
 mod projection;
 mod redaction;
 

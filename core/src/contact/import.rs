@@ -1,0 +1,196 @@
+//! Contacts from another store. They keep their ids. An imported profile or link remembers the stamp that it
+//! had there, so a later import replaces it only with a newer copy, and only if nobody has changed it here.
+
+use super::validate::{check_attributes, check_item, check_size, too_large};
+use super::{Applied, ContactError, EntryId, Item, Link, NewItem, Note, Profile, limits};
+use crate::codec::{Decoded, Field, Fields, Peer, Row, Store, Writer};
+use crate::types::{SessionId, Time};
+
+/// The request id under which a row remembers its stamp in the other store. All other ids are hashes.
+const IMPORT: u128 = 1;
+/// The most bytes of a profile or a note in the stored form.
+const ROW_BYTES: usize = 256 << 10;
+/// The most years with history.
+const YEARS: usize = 256;
+/// The highest version, which leaves room to count on.
+const VERSION_MAX: u64 = 1 << 52;
+
+/// A request to the directory. It has the stored form, also between nodes.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[store(tag = 1)]
+pub enum ContactImport {
+    #[store(1)]
+    Profile(#[store(2)] Box<ProfileImport>),
+    #[store(2)]
+    Item(#[store(3)] Box<Item>),
+    /// Links an imported conversation as it was linked in the other store.
+    #[store(3)]
+    Link { #[store(4)] session: SessionId, #[store(5)] link: Link },
+    /// Links an imported conversation by its attributes, unless it has a link.
+    #[store(4)]
+    Identify(#[store(4)] SessionId),
+}
+
+/// A profile with some of its notes. Many notes take several requests.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct ProfileImport {
+    #[store(1)]
+    pub profile: Profile,
+    /// The time of its last change.
+    #[store(2)]
+    pub changed: Time,
+    #[store(3)]
+    pub notes: Vec<Note>,
+    /// Whether no further notes follow.
+    #[store(4)]
+    pub is_last: bool,
+    /// The notes that this store has and the other one has deleted.
+    #[store(5)]
+    pub deleted: Vec<DeletedNote>,
+}
+
+/// An entry of [`ProfileImport::deleted`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct DeletedNote {
+    #[store(1)]
+    pub id: EntryId,
+}
+
+/// The result of a [`ContactImport`].
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum ContactImported {
+    #[peer(1)] Added,
+    #[peer(2)] Updated,
+    /// This store has the same copy or a later one.
+    #[peer(3)] Unchanged,
+    /// Both stores have changed it; nothing was stored.
+    #[peer(4)] Conflict,
+    /// The contact or the conversation is erased here.
+    #[peer(5)] Erased,
+    /// This store does not have the contact that it names.
+    #[peer(6)] NoContact,
+}
+
+impl ContactImport {
+    /// Checks the limits that the other store has enforced, unless the data was tampered with.
+    pub fn validate(&self, now: Time) -> Result<(), ContactError> {
+        match self {
+            Self::Profile(import) => {
+                check_profile(&import.profile)?;
+                import.notes.iter().try_for_each(|note| {
+                    check_size("text", note.text.len(), limits::NOTE_BYTES)?;
+                    check_size("note", encode(note).len(), 2 * limits::NOTE_BYTES)
+                })
+            }
+            Self::Item(item) => {
+                let Item { unit, kind, at, title, text, url, .. } = (**item).clone();
+                check_item(&NewItem { unit, kind, at: Some(at), title, text, url }, now)
+            }
+            Self::Link { .. } | Self::Identify(_) => Ok(()),
+        }
+    }
+}
+
+impl ProfileImport {
+    /// What the import does with the stored profile.
+    #[must_use]
+    pub fn outcome(&self, stored: Option<&Profile>) -> ContactImported {
+        let Some(stored) = stored else { return ContactImported::Added };
+        let Some(stamp) = source_stamp(&stored.requests) else { return ContactImported::Conflict };
+        // Deleting a note leaves the stamp as it is.
+        let is_newer =
+            self.profile.stamp > stamp || (self.profile.stamp == stamp && !self.deleted.is_empty());
+        match (is_newer, is_untouched(&stored.requests)) {
+            (true, true) => ContactImported::Updated,
+            (true, false) if self.profile.stamp > stamp => ContactImported::Conflict,
+            (true | false, _) => ContactImported::Unchanged,
+        }
+    }
+
+    /// The profile to store. Until it `is_complete`, the next import counts as newer and repeats the notes.
+    #[must_use]
+    pub fn profile_over(&self, stored: Option<&Profile>, is_complete: bool) -> Profile {
+        let stamp = self.profile.stamp.saturating_sub(u64::from(!is_complete));
+        let mut profile = Profile { stamp: 0, requests: vec![mark(stamp)], ..self.profile.clone() };
+        if let Some(stored) = stored {
+            stored.units.iter().for_each(|unit| profile.add_unit(unit));
+            profile.years.extend(stored.years.iter().filter(|year| !self.profile.years.contains(year)));
+        }
+        profile
+    }
+}
+
+impl Profile {
+    /// Whether this profile has all the content of one from another store. It may have more history.
+    #[must_use]
+    pub fn covers(&self, other: &Self) -> bool {
+        let content = |profile: &Self| Self {
+            stamp: 0,
+            requests: Vec::new(),
+            units: Vec::new(),
+            years: Vec::new(),
+            ..profile.clone()
+        };
+        content(self) == content(other)
+            && other.units.iter().all(|unit| self.units.contains(unit))
+            && other.years.iter().all(|year| self.years.contains(year))
+    }
+}
+
+impl Link {
+    /// Whether this link from another store differs from the stored one, and is to replace it.
+    #[must_use]
+    pub fn replaces(&self, stored: &Self) -> bool {
+        (self.contact, self.verified) != (stored.contact, stored.verified)
+            && is_untouched(&stored.requests)
+            && source_stamp(&stored.requests).is_none_or(|stamp| self.stamp > stamp)
+    }
+
+    /// The link to store instead of `stored`.
+    pub(crate) fn imported(&self, stored: Option<&Self>, decided: u128) -> Self {
+        let stamp = stored.map_or(0, |stored| stored.stamp);
+        Self { decided, stamp, requests: vec![mark(self.stamp)], ..*self }
+    }
+}
+
+const fn mark(stamp: u64) -> Applied {
+    Applied { id: IMPORT, content: stamp, decision: None }
+}
+
+fn source_stamp(requests: &[Applied]) -> Option<u64> {
+    requests.iter().find(|request| request.id == IMPORT).map(|request| request.content)
+}
+
+fn is_untouched(requests: &[Applied]) -> bool {
+    requests.iter().all(|request| request.id == IMPORT)
+}
+
+fn check_profile(profile: &Profile) -> Result<(), ContactError> {
+    check_size("identifiers", profile.identifiers.len(), limits::IDENTIFIERS)?;
+    check_size("names", profile.names.len(), limits::NAMES)?;
+    check_size("members", profile.members.len(), limits::MEMBERS)?;
+    check_size("years", profile.years.len(), YEARS)?;
+    check_attributes("attributes", &profile.attributes)?;
+    if profile.version > VERSION_MAX {
+        return Err(too_large("version", usize::try_from(VERSION_MAX).unwrap_or(usize::MAX)));
+    }
+    check_size("profile", encode(profile).len(), ROW_BYTES)
+}
+
+fn encode(value: &impl Row<Store>) -> Vec<u8> {
+    let mut out = Vec::new();
+    Writer::<Store>::row(1, &mut out, |row| row.flatten(value));
+    out
+}
+
+impl Field<Peer> for ContactImport {
+    fn put(&self, row: &mut Writer<'_, Peer>, key: u64) {
+        row.bytes(key, &encode(self));
+    }
+
+    fn get(row: &Fields<'_, Peer>, key: u64) -> Decoded<Self> {
+        Fields::<Store>::read(1, row.bytes(key)?)?.flatten()
+    }
+}

@@ -1,0 +1,69 @@
+//! The texts of events, for masking an imported conversation.
+
+use super::{Text, TextField};
+use crate::session::event::{EventKind, StepState};
+
+impl EventKind {
+    /// Visits the texts that an act would have had masked.
+    pub(super) fn texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
+        match self {
+            Self::Created(birth) => birth.texts_mut(&mut visit),
+            Self::Joined(party) => visit(TextField::Party, Text::Line(&mut party.nick)),
+            Self::Message { text, rich, meta: _ } => {
+                visit(TextField::Message, Text::Lines(text));
+                rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
+            }
+            Self::Notice(notice) => notice.texts_mut(|text| visit(TextField::Notice, text)),
+            Self::Data { set, removed } => {
+                visit(TextField::Userdata, Text::Userdata(set));
+                visit(TextField::Userdata, Text::RemovedKeys(removed));
+            }
+            Self::Step { state: StepState::Entered(entered), .. } => {
+                visit(TextField::Other, Text::Attributes(&mut entered.request));
+            }
+            Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
+            Self::Note { text } => visit(TextField::Note, Text::Lines(text)),
+            Self::MessageEdited(edit) => visit(TextField::Message, Text::Lines(&mut edit.text)),
+            Self::AttachmentPending(pending) => {
+                pending.media.name.iter_mut().for_each(|name| visit(TextField::Notice, Text::Line(name)));
+            }
+            Self::Left { .. }
+            | Self::Away { .. }
+            | Self::Back(_)
+            | Self::Step { .. }
+            | Self::Queued { .. }
+            | Self::Offered { .. }
+            | Self::OfferEnded { .. }
+            | Self::Assigned { .. }
+            | Self::Concluded { .. }
+            | Self::Transferred(_)
+            | Self::IdleAlert { .. }
+            | Self::Closed { .. }
+            | Self::Stopped { .. }
+            | Self::Settled { .. }
+            | Self::FileGone { .. }
+            | Self::Identified(_)
+            | Self::ConsultRequested(_)
+            | Self::ConsultOffered(_)
+            | Self::ConsultOfferEnded(_)
+            | Self::ConsultAccepted(_)
+            | Self::ConsultEnded(_)
+            | Self::Parked(_)
+            | Self::Unparked(_)
+            | Self::TagsChanged(_)
+            | Self::ReplyDeadlineMissed(_)
+            | Self::DeliveryTargetAdded(_)
+            | Self::DeliveryTargetRemoved(_)
+            | Self::DeliveryRecorded(_)
+            | Self::DeliveryStatus(_)
+            | Self::ResendRequested(_)
+            | Self::AttachmentFailed(_)
+            | Self::Reaction(_)
+            | Self::MessageDeleted(_)
+            | Self::MessageRedacted(_)
+            | Self::Superseded
+            | Self::OptOutChanged(_)
+            | Self::Unknown(_) => {}
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! Stores a record that comes from another store (protocol rules M1 to M3). The journal counts as loading
+//! meanwhile, so its inputs wait and nobody creates it.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+
+use super::store;
+use crate::runtime::Runtime;
+use crate::shard::api::RequestError;
+use crate::shard::api::background::import::{RecordEnd, RecordImport, RecordImported, ToImporter, checksum};
+use crate::shard::history::reading::{self, Opened};
+use crate::shard::history::records::{index_names, month};
+use crate::shard::history::threads;
+use crate::shard::worker::journal::Journals;
+use crate::shard::worker::{BUSY, Completion, Key, Worker};
+use crate::store::codec::decode_head;
+use crate::store::journal::keys;
+use crate::store::journal::record::{self, RecordHead, part_key};
+use crate::store::reading::partition;
+use crate::store::rows::{Mutation, Rows, Table};
+use crate::types::{JournalId, Seq};
+
+/// Stores one part, independently of the worker.
+struct Importer {
+    rows: Arc<dyn Rows>,
+    runtime: Arc<dyn Runtime>,
+    request: RecordImport,
+    /// The head and list rows of a conversation.
+    listing: Vec<Mutation>,
+    /// It beats the rows of an earlier attempt, whose content may differ.
+    stamp: i64,
+}
+
+impl Worker {
+    pub(in crate::shard::worker) fn import(&mut self, journals: &mut Journals, message: ToImporter) {
+        let ToImporter { request, reply } = message;
+        let key = Key::of(&request.journal);
+        let importer = match self.importer(journals, request) {
+            Ok(Some(importer)) => importer,
+            Ok(None) => return reply.send(Ok(RecordImported::Open)).unwrap_or_default(),
+            Err(error) => return reply.send(Err(error)).unwrap_or_default(),
+        };
+        let fence_checks = self.shared.fence_checks.clone();
+        self.wait(async move {
+            let result = importer.run().await;
+            fence_checks.confirm().await;
+            // The caller may have stopped waiting.
+            let _ = reply.send(result);
+            Completion::Imported(key)
+        });
+    }
+
+    /// Loads the journal if something has asked for it during the import.
+    pub(in crate::shard::worker) fn on_imported(&mut self, journals: &mut Journals, key: Key) {
+        let waiting = journals.finish_loading(&key).unwrap_or_default();
+        if self.wakeups.contains_key(&key) && self.stopping.is_none() {
+            self.load(journals, key.clone(), None, None);
+        }
+        waiting.into_iter().for_each(|input| self.deliver(journals, key.clone(), input));
+    }
+
+    /// Reserves the journal; `None` if it is in use.
+    fn importer(
+        &mut self,
+        journals: &mut Journals,
+        request: RecordImport,
+    ) -> Result<Option<Importer>, RequestError> {
+        self.has_space()?;
+        let key = Key::of(&request.journal);
+        if let Some(journal) = journals.get_open(&key) {
+            if journal.window.last() > Seq(0) {
+                return Ok(None);
+            }
+            if journal.is_idle() {
+                self.unload(journals, &key);
+            }
+        }
+        // After a takeover, a listed journal that counts as loading would never be opened.
+        if !self.is_listed || !self.to_open.is_empty() || journals.get(&key).is_some() {
+            return Err(BUSY);
+        }
+        let stamp = self.stamps.draw();
+        let listing = self.imported_listing(&request, stamp)?;
+        journals.start_loading(&key);
+        let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
+        Ok(Some(Importer { rows, runtime, request, listing, stamp }))
+    }
+
+    fn imported_listing(&self, request: &RecordImport, stamp: i64) -> Result<Vec<Mutation>, RequestError> {
+        let (id @ JournalId::Session(session), Some(value)) = (&request.journal, &request.head) else {
+            return Ok(Vec::new());
+        };
+        let head = decode_head(*session, value).map_err(|_| RequestError::Unknown)?;
+        let (month, lists) = (month(head.started), index_names(&head, Some(&self.shared.hasher)));
+        let lists = lists.iter().map(|list| record::index(list, &month, head.started, id, 1));
+        Ok(lists
+            .chain(threads::list_imported(&head))
+            .chain([record::put_head(id, value.to_vec(), stamp)])
+            .collect())
+    }
+}
+
+impl Importer {
+    async fn run(self) -> Result<RecordImported, RequestError> {
+        let RecordImport { journal: id, part, value, end, .. } = &self.request;
+        let found = reading::journal(&*self.rows, id.clone(), Default::default()).await;
+        match found.map_err(|_| RequestError::Unknown)? {
+            Opened::Journal(_, read, _) if reading::never_began(&read) => {}
+            Opened::Journal(..) => return Ok(RecordImported::Open),
+            Opened::Record(_, head, _) => {
+                // Its writer may have failed with it on one replica (rule 16).
+                self.store(vec![head.rewrite(id, self.stamp)]).await;
+                return Ok(RecordImported::Exists);
+            }
+        }
+        self.store(self.listing.clone()).await;
+        self.store(vec![record::import_part(id, *part, value.clone(), self.stamp)]).await;
+        if let Some(end) = end {
+            self.complete(end).await?;
+        }
+        Ok(RecordImported::Stored)
+    }
+
+    async fn complete(&self, end: &RecordEnd) -> Result<(), RequestError> {
+        let (id, parts) = (&self.request.journal, self.request.part);
+        if parts > 1 {
+            let key = Bytes::from(keys::journal(id));
+            let stored = partition(&*self.rows, Table::Records, key, part_key(1)).await;
+            let stored = stored.map_err(|_| RequestError::Unknown)?;
+            if checksum(stored.iter().take(parts as usize - 1).map(|row| &row.value)) != end.earlier_parts {
+                return Err(BUSY);
+            }
+        }
+        let head = RecordHead { parts, last: end.last, state: end.state.to_vec() };
+        self.store(vec![head.rewrite(id, self.stamp)]).await;
+        if let JournalId::Agent(agent, run) = id {
+            let latest = JournalId::Agent(agent.clone(), 0);
+            self.store(vec![record::put_head(&latest, run.to_be_bytes().to_vec(), i64::from(*run))]).await;
+        }
+        Ok(())
+    }
+
+    async fn store(&self, mutations: Vec<Mutation>) {
+        store(&*self.rows, &*self.runtime, mutations).await;
+    }
+}
