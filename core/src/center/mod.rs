@@ -36,6 +36,7 @@ pub use reader::{KeyInfo, Origin, Problem, Shape, TableInfo, VariantInfo};
 pub use sections::contacts::{Contacts, IdentifyBy};
 pub use sections::crm_link::CrmLink;
 pub use sections::integrations::gms::{Gms, Repeats, Upstream};
+pub use sections::privacy::RETENTION_DELAY;
 pub use sections::reports::{Reports, SURVEY_SCORES_MAX, Survey};
 pub use sections::routing::Routing;
 pub use sections::routing::deadlines::{OnMissed, ReplyDeadlines};
