@@ -15,5 +15,5 @@ export const PAGES: LazyPage[] = [
 
   // Audit
 
-  // Privacy
+  { name: "privacy", title: "page.privacy", load: () => import("./privacy/PrivacyPage.tsx") },
 ];

@@ -11,3 +11,4 @@ export { tChannel } from "./i18n.ts";
 export { readChannel, useObstacle, useSessionChannel } from "./session.ts";
 export { Quote } from "./timeline/Quote.tsx";
 export { describeMessageWrite, StaffTimeline } from "./timeline/StaffTimeline.tsx";
+export { redactionCount } from "./redaction/RedactDialog.tsx";

@@ -15,6 +15,7 @@ import { MergeDialog } from "./dialogs/MergeDialog.tsx";
 import { tContact } from "./i18n.ts";
 import { contactName } from "./labels.ts";
 import { type ContactModel, linkConversation } from "./model.ts";
+import { PrivacyMenu } from "./PrivacyMenu.tsx";
 import { type Attributes, attributesOf, repeatsIdentifier } from "./profile.ts";
 import { Attribute, Identifiers } from "./sections/Facts.tsx";
 import { History } from "./sections/History.tsx";
@@ -103,7 +104,10 @@ export function ContactPanel({
             </Menu>
           )}
         </div>
-        <div class="contact-actions">{actions}</div>
+        <div class="contact-actions">
+          {actions}
+          {profile && <PrivacyMenu of={{ contact: profile.contact_id }} />}
+        </div>
         <dl class="facts">
           <Identifiers identifiers={identifiers} />
           {rows.map(([key, value]) => (

@@ -5,5 +5,6 @@ export { ContactDialog } from "./dialogs/ContactDialog.tsx";
 export { tContact } from "./i18n.ts";
 export { contactDetail, contactName, labelOf } from "./labels.ts";
 export { ContactModel, useContact } from "./model.ts";
+export { PrivacyMenu } from "./PrivacyMenu.tsx";
 export { useContactSearch } from "./search.ts";
 export { Attribute, Fact } from "./sections/Facts.tsx";

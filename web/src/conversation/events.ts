@@ -1,6 +1,6 @@
 /** Classifies events for all pages. */
 
-import type { Event, EventOf, NoticeKind } from "../api/index.ts";
+import type { Event, EventOf, NoticeKind, TextRange } from "../api/index.ts";
 
 /** The text of a message or the name of a shared file; null for other events. */
 export function messageText(event: Event): string | null {
@@ -21,6 +21,10 @@ export function withoutRetracted(events: readonly Event[]): Event[] {
   }
   return [...bySeq.values()].sort((a, b) => a.seq - b.seq);
 }
+
+/** Replaces the characters in `ranges`, or all if there are none. Positions count code points, as on the server. */
+export const redactText = (text: string, ranges: readonly TextRange[]): string =>
+  [...text].map((shown, at) => (!ranges[0] || ranges.some(({ start, end }) => at >= start && at < end) ? "*" : shown)).join("");
 
 const RESETS_IDLE: Record<NoticeKind, boolean> = { url: true, custom: true, file: true, nick: false, read: false };
 

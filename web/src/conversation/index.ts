@@ -5,7 +5,7 @@ export { draft } from "./composer/draft.ts";
 export { isSend } from "./composer/keys.ts";
 export { introText, numbered } from "./content/answers.ts";
 export { ContentView, type Reply } from "./content/RichContent.tsx";
-export { messageText, resetsIdle, withoutRetracted } from "./events.ts";
+export { messageText, redactText, resetsIdle, withoutRetracted } from "./events.ts";
 export { Attach } from "./files/Attach.tsx";
 export { Uploads } from "./files/Uploads.tsx";
 export { ConversationModel } from "./model.ts";

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { Event } from "../api/index.ts";
 import { Store } from "../transport/index.ts";
 import { ConversationModel } from "./model.ts";
+import { StaffConversationModel } from "./staffModel.ts";
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -25,7 +26,7 @@ test("setting the clock back does not delay rendering", () => {
 
 test("unmasked text is shown only until it expires", () => {
   vi.setSystemTime(Date.parse("2026-12-24T18:00:00Z"));
-  const model = new ConversationModel({
+  const model = new StaffConversationModel({
     session: "s",
     store: new Store("localStorage", "test."),
     isMe: () => false,
@@ -38,4 +39,23 @@ test("unmasked text is shown only until it expires", () => {
   expect([...model.originals.value.keys()]).toEqual([1]);
   vi.advanceTimersByTime(600_000);
   expect(model.originals.value.size).toBe(0);
+});
+
+test("a redaction replaces the text, and drops the answer and the unmasked text", () => {
+  const model = new StaffConversationModel({
+    session: "s",
+    store: new Store("localStorage", "test."),
+    isMe: () => false,
+    transmit: () => {},
+    reconnect: () => {},
+  });
+  const answer = { to: 9, values: { pin: "12" } };
+  model.receive({ event: { ...message(1).event, text: "😀 12", answer } as Event });
+  model.receive({ original: { seq: 1, until: new Date(Date.now() + 9000).toISOString(), text: "😀 12" } });
+  model.receive({ event: { seq: 2, at: "t", audience: "all", type: "message_redacted", of: 1, ranges: [{ start: 2, end: 4 }] } });
+  vi.advanceTimersByTime(50);
+  expect(model.events.value[0]).toEqual({ ...message(1).event, text: "😀 **" });
+  expect([model.answers.value.size, model.originals.value.size]).toEqual([0, 0]);
+  model.showRedaction({ of: 1, ranges: [] });
+  expect(model.events.value).toMatchObject([{ text: "****" }, { seq: 2 }]);
 });

@@ -4,9 +4,9 @@
  */
 
 import { batch, signal } from "@preact/signals";
-import type { Answer, Event, Frame, OriginalText, Party, SendOp, TypingIndicator, Write } from "../api/index.ts";
+import type { Answer, Event, EventOf, Frame, OriginalText, Party, SendOp, TypingIndicator, Write } from "../api/index.ts";
 import { dispatch, type OutboxEntry, type Store, Thread } from "../transport/index.ts";
-import { messageText } from "./events.ts";
+import { messageText, redactText } from "./events.ts";
 import { Files } from "./files/files.ts";
 
 export interface ModelOptions {
@@ -31,8 +31,6 @@ export interface ModelOptions {
 const BATCH_MS = 30;
 /** A typing indicator expires unless it is renewed. */
 const TYPING_TIMEOUT_MS = 8000;
-/** The longest time that unmasked text is shown, even if the local clock is wrong. */
-const ORIGINAL_MAX_MS = 900_000;
 
 type Timer = ReturnType<typeof setTimeout>;
 
@@ -48,21 +46,20 @@ export class ConversationModel {
   readonly typists = signal<ReadonlyMap<number, string>>(new Map());
   /** Answers to structured messages, by the `seq` of the question. */
   readonly answers = signal<ReadonlyMap<number, Answer>>(new Map());
-  /** The unmasked text of messages, by `seq`, while staff may see it. */
+  /** The unmasked text of messages, by `seq`, while staff may see it. Only the staff's model fills it. */
   readonly originals = signal<ReadonlyMap<number, OriginalText>>(new Map());
   /** The last event that another party has read. */
   readonly read = signal(0);
   readonly files: Files | null;
-  private readonly options: ModelOptions;
+  protected readonly options: ModelOptions;
   private readonly mine = new Set<number>();
-  private eventList: Event[] = [];
+  protected eventList: Event[] = [];
   private partyMap = new Map<number, Party>();
   private answerMap = new Map<number, Answer>();
   private readUpTo = 0;
   private flushedAt = -BATCH_MS;
   private flushTimer: Timer | undefined;
   private readonly typingTimers = new Map<number, Timer>();
-  private readonly originalTimers = new Map<number, Timer>();
   private markedRead = 0;
 
   constructor(options: ModelOptions) {
@@ -88,8 +85,7 @@ export class ConversationModel {
 
   /** Returns false if the frame is not one that a conversation handles. */
   receive(frame: Frame): boolean {
-    if (frame.original) this.showOriginal(frame.original);
-    if (!frame.typing) return frame.original !== undefined || dispatch(this.thread, frame);
+    if (!frame.typing) return dispatch(this.thread, frame);
     this.setTyping(frame.typing);
     return true;
   }
@@ -127,22 +123,6 @@ export class ConversationModel {
     if (typists.size || this.typists.value.size) this.typists.value = typists;
   }
 
-  private showOriginal(original: OriginalText): void {
-    const { seq, until } = original;
-    const duration = Math.min(Date.parse(until) - Date.now(), ORIGINAL_MAX_MS);
-    if (!(duration > 0)) return;
-    clearTimeout(this.originalTimers.get(seq));
-    this.originals.value = new Map(this.originals.value).set(seq, original);
-    this.originalTimers.set(
-      seq,
-      setTimeout(() => {
-        const left = new Map(this.originals.value);
-        left.delete(seq);
-        this.originals.value = left;
-      }, duration),
-    );
-  }
-
   /** Sends a read receipt if there is a new message. */
   markRead(): void {
     const last = this.eventList.findLast(
@@ -169,11 +149,21 @@ export class ConversationModel {
   /** Stops timers and deletes the conversation's browser storage. */
   dispose(): void {
     clearTimeout(this.flushTimer);
-    for (const timer of [...this.typingTimers.values(), ...this.originalTimers.values()]) clearTimeout(timer);
+    for (const timer of this.typingTimers.values()) clearTimeout(timer);
     this.thread.dispose();
   }
 
+  protected redact({ of, ranges }: EventOf<"message_redacted">): void {
+    this.eventList = this.eventList.map((event) => {
+      if (event.seq !== of || !("text" in event)) return event;
+      const { content, answer, template, attributes, ...kept } = event as EventOf<"message">;
+      this.answerMap = new Map([...this.answerMap].filter(([, given]) => given !== answer));
+      return { ...kept, text: redactText(kept.text, ranges) };
+    });
+  }
+
   private apply(event: Event): void {
+    if (event.type === "message_redacted") this.redact(event);
     if (event.type === "joined") this.addParty(event.party);
     if (event.type === "notice") this.applyNotice(event);
     if (messageText(event) !== null && event.by !== undefined) this.setTyping({ party: event.by, on: false });

@@ -2,6 +2,7 @@
 
 import { useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
+import { redactionCount } from "../channels/index.ts";
 import { language } from "../i18n/index.ts";
 import { asked } from "../staff/address.ts";
 import { learnChoices } from "../staff/choices.ts";
@@ -40,6 +41,10 @@ function Page({ who }: { who: Me }) {
   useSignalEffect(() => {
     if (!isBackwards(asked.value)) void finds.search(asked.value);
   });
+  // Snippets may hold the redacted text.
+  useEffect(() => {
+    if (redactionCount.peek() && asked.peek()["q"]) void finds.reload();
+  }, [redactionCount.value]);
   const isItems = viewOf(asked.value) === "items";
   const session = isItems ? "" : (asked.value["session"] ?? "");
   const selected = finds.results.value.find(({ id }) => id === asked.value["item"]);

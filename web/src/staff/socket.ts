@@ -5,7 +5,8 @@
 
 import { signal } from "@preact/signals";
 import type { ErrorCode, Frame, StaffClientFrame } from "../api/index.ts";
-import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
+import type { ConversationModel, ModelOptions } from "../conversation/model.ts";
+import { StaffConversationModel } from "../conversation/staffModel.ts";
 import { type ConnectionState, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
 import { callStaff, type Me, me, remember, signedOut } from "./me.ts";
 
@@ -95,7 +96,7 @@ export class StaffSocket {
   ): ConversationModel {
     const known = this.models.value.get(session);
     if (known) return known;
-    const model = new ConversationModel({
+    const model = new StaffConversationModel({
       session,
       store: this.options.store,
       isMe: (party) => party.agent === me.value?.agent,

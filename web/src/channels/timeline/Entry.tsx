@@ -12,8 +12,9 @@ import { fullTime, time } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { serviceOf } from "../../staff/choices.ts";
 import { clock } from "../../transport/index.ts";
-import { Button, ReplyIcon } from "../../ui/index.tsx";
+import { Button, EyeOffIcon, ReplyIcon } from "../../ui/index.tsx";
 import { tChannel } from "../i18n.ts";
+import { type Redactable, selectedIn } from "../redaction/RedactDialog.tsx";
 import type { Amendment } from "./amendments.ts";
 import { authorOrApp } from "./describe.ts";
 import { PendingFile, Player } from "./Files.tsx";
@@ -27,6 +28,8 @@ export interface EntryOptions {
   /** Quotes a message in the composer. Absent if the channel has no quotes. */
   onQuote?: ((seq: number) => void) | undefined;
   lacksReceipts?: boolean;
+  /** Absent if the user may not redact. */
+  onRedact?: ((message: Redactable) => void) | undefined;
 }
 
 export const EntryContext = createContext<EntryOptions>({});
@@ -74,6 +77,7 @@ export function Entry(props: RowProps) {
         {options.canWrite && !channel && !amendment.isRetracted && event.type === "message" && model.isMine(event.by) && (
           <Retract event={event} model={model} />
         )}
+        {options.onRedact && <Redact event={event} amendment={amendment} onRedact={options.onRedact} />}
       </div>
       {amendment.caption && <Caption text={amendment.caption} />}
       <div class="entry-notes">
@@ -165,6 +169,25 @@ function Notes({ event, amendment: { reactions, isEdited, isRetracted } }: { eve
         <span>{tChannel("message.template", { name: displayTitle(event.template.key) })}</span>
       )}
     </>
+  );
+}
+
+function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amendment; onRedact: (message: Redactable) => void }) {
+  const own = event.type === "message" || event.type === "note" ? event : undefined;
+  const text = own?.text ?? amendment.caption;
+  if (!text) return null;
+  const versions = [...(own ? [own.seq] : []), ...(amendment.edits ?? [])];
+  return (
+    <Button
+      bare
+      small
+      class="entry-action"
+      icon={EyeOffIcon}
+      iconLabel={tChannel("message.redact")}
+      // Keeps the selection.
+      onMouseDown={(press) => press.preventDefault()}
+      onClick={({ currentTarget }) => onRedact({ versions, text, selected: selectedIn(currentTarget.closest(".entry")) })}
+    />
   );
 }
 

@@ -1,15 +1,19 @@
 /** The timeline of the staff pages, with authors, internal messages, and what channels add to a message. */
 
-import { computed } from "@preact/signals";
+import { computed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useCallback, useMemo } from "preact/hooks";
 import { type ConversationModel, type DescribeEvent, Timeline } from "../../conversation/index.ts";
 import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
+import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { displayTitle } from "../../i18n/names.ts";
+import { hasLevel3 } from "../../staff/choices.ts";
 import { describeWithNames } from "../../staff/describe.ts";
+import { isAdmin, isSupervisor } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import type { OutboxEntry } from "../../transport/index.ts";
 import { tChannel } from "../i18n.ts";
+import { type Redactable, RedactDialog } from "../redaction/RedactDialog.tsx";
 import { readChannel } from "../session.ts";
 import { authorOrApp, describeMessaging } from "./describe.ts";
 import { Entry, EntryContext, type EntryOptions } from "./Entry.tsx";
@@ -17,7 +21,7 @@ import { viewOf } from "./view.ts";
 
 import "./timeline.css";
 
-interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts"> {
+interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "onRedact"> {
   model: ConversationModel;
   describe?: DescribeEvent;
   /** The first unread event, which gets a "New" marker. */
@@ -40,8 +44,11 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
   );
   const { data } = useResource(async () => (channel ? readChannel(session) : null), `${session} ${channel}`);
   const lacksReceipts = data.value?.capabilities != null && !data.value.receipts;
+  const redacting = useSignal<{ model: StaffConversationModel; message: Redactable } | null>(null);
+  const mayRedact = model instanceof StaffConversationModel && hasLevel3() && (isSupervisor.value || isAdmin.value);
+  const onRedact = mayRedact ? (message: Redactable) => (redacting.value = { model, message }) : undefined;
   return (
-    <EntryContext.Provider value={{ canWrite, onQuote, lacksReceipts }}>
+    <EntryContext.Provider value={{ canWrite, onQuote, lacksReceipts, onRedact }}>
       <Timeline
         {...rest}
         model={model}
@@ -52,6 +59,7 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
         whisper={(row, of) => whisperLabel(row.event, of)}
         original={originalNotice}
       />
+      {redacting.value && <RedactDialog {...redacting.value} onClose={() => (redacting.value = null)} />}
     </EntryContext.Provider>
   );
 }

@@ -8,6 +8,8 @@ import type { AttachmentFailure, Event, EventOf, FileNoticeEvent } from "../../a
 
 export interface Amendment {
   isEdited?: boolean;
+  /** The `seq` of each edit, oldest first. */
+  edits?: number[];
   /** The text that an edit added to a file. */
   caption?: string;
   isRetracted?: boolean;
@@ -41,7 +43,8 @@ export function amend(events: readonly Event[]): Amended {
       const message = bySeq.get(event.of);
       if (message?.type === "message") bySeq.set(event.of, { ...message, text: event.text });
       else note(placeOf(event.of), { caption: event.text });
-      note(placeOf(event.of), { isEdited: true });
+      const edits = [...(amendments.get(placeOf(event.of))?.edits ?? []), event.seq];
+      note(placeOf(event.of), { isEdited: true, edits });
     } else if (event.type === "message_deleted" && event.retracted) note(event.of, { isRetracted: true });
     else if (event.type === "message_deleted") {
       const seq = placeOf(event.of);

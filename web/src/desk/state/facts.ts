@@ -1,7 +1,7 @@
 /** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
 
 import type { CenterEvent, Event, EventOf, IgnoredEvent, MessagingEvent, Party } from "../../api/index.ts";
-import { resetsIdle } from "../../conversation/events.ts";
+import { redactText, resetsIdle } from "../../conversation/events.ts";
 import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
 
 /** `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded. */
@@ -38,7 +38,7 @@ export interface Facts extends CenterFacts {
   /** Since when the customer waits for a word of ours. */
   since: string | null;
   /** The text is empty for an unsent message or a file without a name. */
-  last: { seq: number; text: string; at: string; by: number } | null;
+  last: { seq: number; text: string; at: string; by: number; edit?: number } | null;
   /** How far we have read, on whatever page. */
   read: number;
   notes: readonly EventOf<"note">[];
@@ -102,9 +102,11 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "attachment_pending":
       return said(facts, { ...event, type: "message", text: event.name ?? "" });
     case "message_edited":
-      return withLastText(facts, event.of, event.text);
+      return withLastText(facts, event.of, event.text, event.seq);
     case "message_deleted":
       return withLastText(facts, event.of, "");
+    case "message_redacted":
+      return redacted(facts, event);
     case "reaction":
       return event.emoji ? { ...facts, last: { seq: event.seq, text: event.emoji, at: event.at, by: event.by ?? 0 } } : facts;
     case "data":
@@ -149,8 +151,15 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
 const done = (facts: Facts, at: string): Facts =>
   facts.phase === "done" ? facts : { ...facts, phase: "done", since: null, closesAt: null, doneAt: at };
 
-const withLastText = (facts: Facts, seq: number | undefined, text: string): Facts =>
-  facts.last && facts.last.seq === seq ? { ...facts, last: { ...facts.last, text } } : facts;
+const withLastText = (facts: Facts, seq: number | undefined, text: string, edit?: number): Facts =>
+  facts.last && facts.last.seq === seq ? { ...facts, last: { ...facts.last, text, ...(edit && { edit }) } } : facts;
+
+function redacted(facts: Facts, { of, ranges }: EventOf<"message_redacted">): Facts {
+  const notes = facts.notes.map((note) => (note.seq === of ? { ...note, text: redactText(note.text, ranges) } : note));
+  const { last } = facts;
+  const isLast = last && (last.edit ?? last.seq) === of;
+  return { ...facts, notes, last: isLast ? { ...last, text: redactText(last.text, ranges) } : last };
+}
 
 function assigned(facts: Facts, event: EventOf<"assigned">, agent: string): Facts {
   const next = { ...facts, assigned: event.agent };

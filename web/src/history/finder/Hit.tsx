@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
-import { ChannelBadge } from "../../channels/index.ts";
+import { ChannelBadge, redactionCount } from "../../channels/index.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import { tHistory } from "../i18n.ts";
 import { loadOpening, type Opening } from "../opening.ts";
@@ -36,7 +36,7 @@ export function Hit({ head, contribution }: HitProps) {
     return () => {
       isWanted = false;
     };
-  }, [session, messages]);
+  }, [session, messages, redactionCount.value]);
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   const end =
     (disposition && resultName(disposition)) || (STATES.includes(state) ? tHistory(`state.${state}` as "state.open") : "");

@@ -56,6 +56,7 @@ const en = {
   "sheet.choose": "Select a conversation to view its transcript.",
   "sheet.loads": "Loading…",
   "sheet.gone": "This conversation does not exist, or you do not have access to it.",
+  "sheet.erased": "This conversation was erased. Its messages and files no longer exist.",
   "sheet.silent": "The server is not responding. Try again in a moment.",
   "sheet.again": "Retry",
   "sheet.back": "Back to list",

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
 import { ChannelBadge, StaffTimeline } from "../../channels/index.ts";
+import { PrivacyMenu } from "../../contacts/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
@@ -29,7 +30,7 @@ interface Read {
 
 export function Sheet({ session }: { session: string }) {
   const read = useSignal<Read | null>(null);
-  const trouble = useSignal<"gone" | "silent" | null>(null);
+  const trouble = useSignal<"gone" | "erased" | "silent" | null>(null);
   const turn = useSignal(0);
   useEffect(() => {
     let isWanted = session !== "";
@@ -42,7 +43,9 @@ export function Sheet({ session }: { session: string }) {
         },
         (problem) => {
           const isSilent = !(problem instanceof Problem) || problem.retryable;
-          if (isWanted) trouble.value = isSilent ? "silent" : "gone";
+          if (!isWanted) return;
+          trouble.value = isSilent ? "silent" : problem.code === "session_erased" ? "erased" : "gone";
+          if (!isSilent) read.value = null;
         },
       );
     }
@@ -90,6 +93,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
         <span class="soft cut grow">{[place, day(started), time(started)].join(", ")}</span>
         {isSample(model.events.value) && <span class="chip sample">{tHistory("sample")}</span>}
         {hasLevel3() && isSupervisor.value && <ContactButton head={head} name={name} />}
+        <PrivacyMenu of={{ session }} />
         <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
           {(["json", "xml"] as const).map((kind) => (
             <Button key={kind} bare onClick={() => void saveTranscript(session, kind).catch(onAgain)}>

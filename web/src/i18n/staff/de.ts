@@ -108,6 +108,8 @@ const de: StaffTexts = {
   "refused.retractExpired": "Diese Nachricht kann nicht mehr zurückgezogen werden.",
   "refused.noIdentifier":
     "Dieser Besucher kann nicht gesperrt werden, weil er weder E-Mail-Adresse noch Telefon- oder Kundennummer angegeben hat.",
+  "refused.onHold": "Eine Löschsperre schützt dieses Gespräch.",
+  "refused.erased": "Dieses Gespräch wurde gelöscht.",
   "refused.levelTooLow": "Diese Funktion ist auf dem Server nicht aktiviert.",
 };
 

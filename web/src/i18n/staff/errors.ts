@@ -38,6 +38,8 @@ const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   already_sent: "refused.alreadySent",
   retract_expired: "refused.retractExpired",
   no_identifier: "refused.noIdentifier",
+  on_hold: "refused.onHold",
+  session_erased: "refused.erased",
   level_too_low: "refused.levelTooLow",
 };
 

@@ -1,0 +1,124 @@
+/** Lists, places and releases legal holds. */
+
+import { useSignal } from "@preact/signals";
+import type { LegalHold } from "../../api/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { callStaff } from "../../staff/me.ts";
+import { ErrorLine, FormDialog } from "../../staff/parts/FormDialog.tsx";
+import { useAction, useResource } from "../../staff/requests.ts";
+import { Problem } from "../../transport/index.ts";
+import { Button } from "../../ui/index.tsx";
+import { Notice } from "../parts/Notice.tsx";
+import { tPrivacy as t } from "./i18n.ts";
+import { dateTime, Named, ReadError, ReferenceField, Table } from "./parts.tsx";
+import { explain, useIdempotencyKey } from "./requests.ts";
+import { choose, PERSON, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
+
+const KINDS = [...PERSON, "service" as const];
+
+export function Holds() {
+  const subject = subjectOf(KINDS);
+  const list = useResource(() => callStaff("GET /v1/admin/holds", {}), "");
+  const tooLate = useSignal<string[]>([]);
+  const releasing = useSignal<LegalHold | null>(null);
+  const onPlaced = (alreadyErasing: string[]) => {
+    tooLate.value = alreadyErasing;
+    choose();
+    void list.load();
+  };
+  const holds = list.data.value?.holds;
+  return (
+    <>
+      <h2>{t("holds.title")}</h2>
+      <p class="soft">{t("holds.intro")}</p>
+      <SubjectPicker kinds={KINDS} />
+      {subject && <Place key={JSON.stringify(subject)} subject={subject} onPlaced={onPlaced} />}
+      {tooLate.value.length > 0 && <Notice kind="error">{t("holds.tooLate", { ids: tooLate.value.join(", ") })}</Notice>}
+      <h2 class="privacy-heading">{t("holds.active")}</h2>
+      <ReadError problem={list.problem.value} />
+      {holds?.length === 0 && <p class="soft">{t("holds.none")}</p>}
+      {!!holds?.length && (
+        <Table label={t("holds.active")} columns={[t("reference"), t("subject"), t("holds.placed"), t("holds.action")]}>
+          {holds.map((hold) => (
+            <tr key={hold.id}>
+              <td dir="auto">{hold.reference}</td>
+              <td>
+                <Named of={hold} />
+              </td>
+              <td>
+                {dateTime(hold.placed_at)}
+                <p class="soft small-text">{hold.placed_by}</p>
+              </td>
+              <td>
+                <Button small onClick={() => (releasing.value = hold)}>
+                  {t("holds.release")}
+                </Button>
+              </td>
+            </tr>
+          ))}
+        </Table>
+      )}
+      {releasing.value && (
+        <Release
+          hold={releasing.value}
+          onClose={() => {
+            releasing.value = null;
+            void list.load();
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+function Place({ subject, onPlaced }: { subject: Subject; onPlaced: (alreadyErasing: string[]) => void }) {
+  const reference = useSignal("");
+  const { busy, error, run } = useAction(explain);
+  const header = useIdempotencyKey(reference.value);
+  const place = async () => {
+    const body = { ...subject, reference: reference.value.trim() };
+    onPlaced((await callStaff("POST /v1/admin/holds", { header, body })).already_erasing);
+  };
+  return (
+    <form
+      class="privacy-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run(place);
+      }}
+    >
+      <div class="admin-toolbar">
+        <div class="grow">
+          <ReferenceField value={reference.value} onInput={(text) => (reference.value = text)} />
+        </div>
+        <Button type="submit" primary disabled={busy.value}>
+          {t("holds.place")}
+        </Button>
+      </div>
+      <ErrorLine text={error.value} />
+    </form>
+  );
+}
+
+function Release({ hold: { id, reference }, onClose }: { hold: LegalHold; onClose: () => void }) {
+  const { busy, error, run } = useAction(explain);
+  const release = async () => {
+    await callStaff("DELETE /v1/admin/holds/{id}", { path: { id } }).catch((problem) => {
+      // Another admin, or an attempt whose response was lost, has released it.
+      if (!(problem instanceof Problem && problem.status === 404)) throw problem;
+    });
+    onClose();
+  };
+  return (
+    <FormDialog
+      title={t("holds.releaseTitle", { reference: isolate(reference) })}
+      action={t("holds.releaseGo")}
+      disabled={busy.value}
+      error={error.value}
+      onSubmit={() => void run(release)}
+      onClose={onClose}
+    >
+      <p>{t("holds.releaseHint")}</p>
+    </FormDialog>
+  );
+}

@@ -1,0 +1,70 @@
+/** The conversations that an erasure or an export would cover. The admin can exclude any of them. */
+
+import { useSignal } from "@preact/signals";
+import type { ErasureCandidate, ErasurePreview } from "../../api/index.ts";
+import { callStaff } from "../../staff/me.ts";
+import { useResource } from "../../staff/requests.ts";
+import { tPrivacy as t } from "./i18n.ts";
+import { dateTime, ReadError, SessionLink, Table } from "./parts.tsx";
+import type { Subject } from "./Subject.tsx";
+
+/** A contact can have thousands of conversations, each of which is read. */
+const PREVIEW_TIMEOUT_MS = 60_000;
+
+/** The component that calls it must be keyed by the subject. */
+export function usePreview(subject: Subject) {
+  const options = { query: { dry_run: true }, body: subject as { session: string }, timeoutMs: PREVIEW_TIMEOUT_MS };
+  const resource = useResource(() => callStaff("POST /v1/admin/erasures", options) as Promise<ErasurePreview>, "");
+  const excluded = useSignal<ReadonlySet<string>>(new Set());
+  const sessions = resource.data.value?.conversations.map(({ session }) => session) ?? [];
+  const exclude = sessions.filter((session) => excluded.value.has(session));
+  const toggle = (session: string) => {
+    const next = new Set(excluded.value);
+    if (!next.delete(session)) next.add(session);
+    excluded.value = next;
+  };
+  return { resource, excluded, exclude, toggle, count: sessions.length - exclude.length };
+}
+
+const marks = ({ verified, open, held }: ErasureCandidate): string =>
+  [t(verified ? "preview.verified" : "preview.unverified"), open && t("preview.open"), held && t("preview.held")]
+    .filter(Boolean)
+    .join(", ");
+
+export function Preview({ preview: { resource, excluded, toggle } }: { preview: ReturnType<typeof usePreview> }) {
+  const { value } = resource.data;
+  if (resource.problem.value) return <ReadError problem={resource.problem.value} />;
+  if (!value) return <p class="soft">{t("loading")}</p>;
+  const columns = [t("preview.include"), t("preview.started"), t("kind.service"), t("preview.unit"), t("status")];
+  return (
+    <>
+      {value.contacts.length > 1 && <p>{t("preview.merged", { count: value.contacts.length })}</p>}
+      <p class="soft">{t(value.conversations.length ? "preview.hint" : "preview.none")}</p>
+      {value.conversations.length > 0 && (
+        <Table label={t("preview.title")} columns={columns}>
+          {value.conversations.map((conversation) => {
+            const { session, started, service, unit } = conversation;
+            return (
+              <tr key={session} data-session={session}>
+                <td>
+                  <input
+                    type="checkbox"
+                    aria-label={t("preview.includeOne", { time: dateTime(started) })}
+                    checked={!excluded.value.has(session)}
+                    onChange={() => toggle(session)}
+                  />
+                </td>
+                <td>
+                  <SessionLink session={session}>{dateTime(started)}</SessionLink>
+                </td>
+                <td>{service}</td>
+                <td>{unit}</td>
+                <td>{marks(conversation)}</td>
+              </tr>
+            );
+          })}
+        </Table>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,114 @@
+/** Lets a supervisor select the text to remove, shows the result, and sends the redaction. */
+
+import { signal, useSignal } from "@preact/signals";
+import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import type { TextRange } from "../../api/index.ts";
+import { redactText } from "../../conversation/events.ts";
+import type { StaffConversationModel } from "../../conversation/staffModel.ts";
+import { callStaff } from "../../staff/me.ts";
+import { FormDialog } from "../../staff/parts/FormDialog.tsx";
+import { useAction } from "../../staff/requests.ts";
+import { tChannel } from "../i18n.ts";
+import { locate, type Selected, toRanges } from "./ranges.ts";
+
+import "./redaction.css";
+
+/** Counts this page's redactions, so that lists can reload their previews. */
+export const redactionCount = signal(0);
+
+export interface Redactable {
+  /** The `seq` of the message and of each edit, oldest first. */
+  versions: number[];
+  /** The text of the last version. */
+  text: string;
+  selected: Selected | null;
+}
+
+/** What the user has selected in the message text within `row`. */
+export function selectedIn(row: Element | null): Selected | null {
+  const selection = getSelection();
+  if (!selection?.rangeCount) return null;
+  const range = selection.getRangeAt(0);
+  const body = [...(row?.querySelectorAll(".message .text") ?? [])].find((text) => text.contains(range.commonAncestorContainer));
+  if (!body) return null;
+  const before = new Range();
+  before.setStart(body, 0);
+  before.setEnd(range.startContainer, range.startOffset);
+  return { before: before.toString(), text: range.toString() };
+}
+
+/** Repeating a redaction changes nothing, so the user can retry after any error. */
+async function redact(model: StaffConversationModel, versions: number[], selected: TextRange[]): Promise<void> {
+  for (const seq of versions) {
+    // The positions apply only to the last version, and an earlier one probably has the same secret.
+    const ranges = seq === versions.at(-1) ? selected : [];
+    const path = { session: model.session, seq };
+    await callStaff("POST /v1/sessions/{session}/messages/{seq}/redact", { path, body: ranges.length ? { ranges } : {} });
+    model.showRedaction({ of: seq, ranges });
+    redactionCount.value += 1;
+  }
+}
+
+interface RedactDialogProps {
+  model: StaffConversationModel;
+  message: Redactable;
+  onClose: () => void;
+}
+
+export function RedactDialog({ model, message: { versions, text, selected }, onClose }: RedactDialogProps) {
+  const id = useId();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const span = useSignal(locate(text, selected));
+  const { busy, error, run } = useAction();
+  // A textarea would drop carriage returns, which shifts the positions.
+  const shown = text.replaceAll("\r", " ");
+  useLayoutEffect(() => {
+    field.current?.focus();
+    field.current?.setSelectionRange(span.peek().from, span.peek().to);
+  }, []);
+  const follow = ({ currentTarget }: { currentTarget: HTMLTextAreaElement }) => {
+    span.value = { from: currentTarget.selectionStart, to: currentTarget.selectionEnd };
+  };
+  const ranges = toRanges(text, span.value);
+  return (
+    <FormDialog
+      title={tChannel("redact.title")}
+      action={tChannel(ranges.length ? "redact.selection" : "redact.whole")}
+      disabled={busy.value}
+      error={error.value}
+      onSubmit={() => void run(() => redact(model, versions, ranges).then(onClose))}
+      onClose={onClose}
+    >
+      <div class="labelled">
+        <label class="label" for={id}>
+          {tChannel("redact.select")}
+        </label>
+        {/* With `readonly`, browsers hide the caret, and the keyboard could not select. */}
+        <textarea
+          id={id}
+          ref={field}
+          class="field"
+          rows={4}
+          dir="auto"
+          inputMode="none"
+          spellcheck={false}
+          aria-readonly="true"
+          value={shown}
+          onBeforeInput={(input) => input.preventDefault()}
+          onInput={({ currentTarget }) => (currentTarget.value = shown)}
+          onSelect={follow}
+          onKeyUp={follow}
+          onClick={follow}
+        />
+      </div>
+      <div class="labelled">
+        <span class="label">{tChannel("redact.result")}</span>
+        <p class="redacted-preview" dir="auto">
+          {redactText(text, ranges)}
+        </p>
+      </div>
+      {versions.length > 1 && <p>{tChannel("redact.versions")}</p>}
+      <p class="soft">{tChannel("redact.warning")}</p>
+    </FormDialog>
+  );
+}

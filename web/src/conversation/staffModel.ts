@@ -1,0 +1,53 @@
+/** What only staff pages need of a conversation. It is kept apart, so that the customer's bundle omits it. */
+
+import type { Event, EventOf, Frame, OriginalText } from "../api/index.ts";
+import { ConversationModel } from "./model.ts";
+
+/** The longest time that unmasked text is shown, even if the local clock is wrong. */
+const ORIGINAL_MAX_MS = 900_000;
+
+export class StaffConversationModel extends ConversationModel {
+  private readonly originalTimers = new Map<number, ReturnType<typeof setTimeout>>();
+
+  override receive(frame: Frame): boolean {
+    if (!frame.original) return super.receive(frame);
+    this.showOriginal(frame.original);
+    if (frame.typing) this.setTyping(frame.typing);
+    return true;
+  }
+
+  /** Shows a redaction that this page requested. A conversation that has ended sends no event for it. */
+  showRedaction(redaction: Pick<EventOf<"message_redacted">, "of" | "ranges">): void {
+    const event = { ...redaction, type: "message_redacted", seq: 0, at: "", audience: "staff" } as const;
+    this.redact(event);
+    this.options.onEvent?.(event satisfies Event);
+    this.events.value = [...this.eventList];
+  }
+
+  override dispose(): void {
+    for (const timer of this.originalTimers.values()) clearTimeout(timer);
+    super.dispose();
+  }
+
+  protected override redact(redaction: EventOf<"message_redacted">): void {
+    super.redact(redaction);
+    this.hideOriginal(redaction.of);
+  }
+
+  private showOriginal(original: OriginalText): void {
+    const { seq, until } = original;
+    const duration = Math.min(Date.parse(until) - Date.now(), ORIGINAL_MAX_MS);
+    if (!(duration > 0)) return;
+    clearTimeout(this.originalTimers.get(seq));
+    this.originals.value = new Map(this.originals.value).set(seq, original);
+    this.originalTimers.set(
+      seq,
+      setTimeout(() => this.hideOriginal(seq), duration),
+    );
+  }
+
+  private hideOriginal(seq: number): void {
+    const left = new Map(this.originals.value);
+    if (left.delete(seq)) this.originals.value = left;
+  }
+}
