@@ -33,24 +33,38 @@ pub async fn record_then_nothing(corner: &Corner) {
     assert_eq!(next.open(&id).await, Ok(Opened::Over(proof)));
 }
 
-/// The exception to records that never change: a redaction's rewrite beats a late archiver, and a later
-/// owner's rewrite beats that of an evicted one.
+/// The exception to records that never change: each redaction replaces a part.
 pub async fn rewritten_part(corner: &Corner) {
     let id = corner.session(1);
     let mut owner = corner.owner(1);
     owner.open(&id).await.answered();
     assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
-    owner.record(&id).await.answered();
-    let rewrite = |counter: u32, k: u32, body: &'static [u8]| {
-        let stamp = lists::stamp(Epoch::new(corner.generation, counter), k);
-        vec![record::rewrite_part(&id, 1, &[(Seq(1), body.into())], stamp)]
-    };
-    assert!(land(&*corner.rows, rewrite(2, 1, b"***ret")).await);
+    let proof = owner.record(&id).await.answered();
+    for (k, body) in [(1, b"***ret"), (2, b"******")] {
+        rewrite(corner, &id, (1, k), body).await;
+        assert_eq!(events(corner, &id, proof.parts).await, [body]);
+    }
+}
+
+/// A rewrite beats a late archiver, and a later owner's rewrite beats that of an evicted one. This is required
+/// only of a store that several nodes share: the embedded one has no late writes, and keeps no timestamps here.
+pub async fn late_writes_lose_to_a_rewrite(corner: &Corner) {
+    let id = corner.session(1);
+    let mut owner = corner.owner(1);
+    owner.open(&id).await.answered();
+    assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
+    rewrite(corner, &id, (2, 1), b"***ret").await;
     owner.record(&id).await.answered();
     assert_eq!(events(corner, &id, 1).await, [b"***ret"], "the late archiver loses");
-    assert!(land(&*corner.rows, rewrite(3, 1, b"******")).await);
-    assert!(land(&*corner.rows, rewrite(2, 9, b"***re*")).await);
+    rewrite(corner, &id, (3, 1), b"******").await;
+    rewrite(corner, &id, (2, 9), b"***re*").await;
     assert_eq!(events(corner, &id, 1).await, [b"******"], "the evicted owner loses");
+}
+
+async fn rewrite(corner: &Corner, id: &JournalId, (epoch, k): (u32, u32), body: &[u8]) {
+    let stamp = lists::stamp(Epoch::new(corner.generation, epoch), k);
+    let part = record::rewrite_part(id, 1, &[(Seq(1), body.to_vec().into())], stamp);
+    assert!(land(&*corner.rows, vec![part]).await);
 }
 
 /// Whoever finds a record finishes the removal, from whatever step its writer reached.

@@ -83,7 +83,8 @@ impl Table {
     ];
 
     /// Whether rows of this table may be written again with other content, so that timestamps decide.
-    /// Elsewhere one key has one content for ever and no comparison is needed.
+    /// Elsewhere one key has one content for ever and no comparison is needed. A redaction does replace a
+    /// part in `Records`, but the embedded store applies writes in order and has no late writer.
     #[must_use]
     pub const fn rewritten(self) -> bool {
         !matches!(self, Self::Journal | Self::Fences | Self::Records)
