@@ -124,6 +124,9 @@ pub struct Profile {
     pub requests: Vec<Applied>,
     #[store(14)]
     pub blocks: Vec<ContactBlock>,
+    /// Whether the contact was erased. The row then only reserves its id.
+    #[store(244)]
+    pub erased: bool,
 }
 
 impl Profile {
@@ -145,6 +148,7 @@ impl Profile {
             merged_into: None,
             requests: Vec::new(),
             blocks: Vec::new(),
+            erased: false,
         }
     }
 

@@ -263,6 +263,11 @@ pub enum ContactRequest {
     Import(#[peer(251)] ContactImport),
     #[peer(2)]
     Change(#[peer(3)] ChangeRequest),
+    /// Deletes the link of an erased conversation.
+    #[peer(244)]
+    Unlink(#[peer(244)] SessionId),
+    #[peer(245)]
+    Erase(#[peer(245)] ContactErasure),
 }
 
 /// The directory's response, as it is sent between nodes.
@@ -277,6 +282,8 @@ pub enum Outcome {
     Written(#[peer(3)] Written),
     #[peer(3)]
     Rejected(#[peer(4)] ContactError),
+    #[peer(244)]
+    Erased(#[peer(244)] ContactErased),
 }
 
 not_redacted!(Identify, Identification);

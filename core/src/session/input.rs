@@ -167,6 +167,9 @@ pub enum Act {
     /// The first input of a session that staff start on a channel.
     #[peer(78)]
     StartOnChannel(#[peer(78)] Box<StartOnChannel>),
+    /// Ends the conversation at once, because it is about to be erased.
+    #[peer(244)]
+    StopForErasure,
     /// Removes text from an event. The state holds no transcript, so the sending node has read that event with
     /// the sender's rights, checked the ranges and the sender's role, and states the event's audience.
     #[peer(249)]

@@ -59,6 +59,7 @@ impl Act {
             | Self::AttachmentStored(_)
             | Self::AttachmentFailed(_)
             | Self::Redact { .. }
+            | Self::StopForErasure
             | Self::RemoveFile { .. } => (AfterClose::Allowed, None),
             Self::Create { .. }
             | Self::Join { .. }

@@ -138,6 +138,9 @@ pub enum Refusal {
     #[error("the customer has no identifier")]
     #[peer(78)]
     NoIdentifier,
+    #[error("the conversation was erased")]
+    #[peer(244)]
+    Erased,
     /// Only the node that submits a channel event gets this.
     #[error("the event belongs to another conversation")]
     #[peer(240)]

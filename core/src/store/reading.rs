@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 
 use crate::limits;
+use crate::store::erasure::Marker;
 use crate::store::journal::adopt::{Read, epoch_of};
 use crate::store::journal::checkpoint::Checkpoint;
 use crate::store::journal::epoch_start::{Chain, EpochStart};
@@ -56,33 +57,49 @@ pub struct Due {
     pub from: Bytes,
 }
 
+/// The row that proves that a journal is over.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Proof {
+    /// Part 0 of its record.
+    Record(RecordHead),
+    /// The erasure marker, which overrides any other row.
+    Erased(Marker),
+}
+
 /// Rule 5: heads, then segments from the checkpoint on, then, after these have ended, the record.
 ///
 /// # Errors
 /// When the store gives no answer.
-pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<RecordHead>), ReadError> {
+pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof>), ReadError> {
     let mut read = heads(rows, id).await?;
     segments(rows, id, &mut read).await?;
     let proof = proof(rows, id).await?;
     Ok((read, proof))
 }
 
-/// Whether the interaction is over: part 0 of its record. Begins after every other read of the journal has ended.
+/// Whether the interaction is over: its marker, or else part 0 of its record. Begins after every other read of the journal has ended.
 ///
 /// # Errors
 /// When the store gives no answer, or what it gives cannot be read.
-pub async fn proof(rows: &dyn Rows, id: &JournalId) -> Result<Option<RecordHead>, ReadError> {
+pub async fn proof(rows: &dyn Rows, id: &JournalId) -> Result<Option<Proof>, ReadError> {
     let slice = Slice {
         table: Table::Records,
         partition: keys::journal(id).into(),
-        from: part_key(0),
+        from: Bytes::new(),
         to: Some(part_key(1)),
         limit: 1,
         bytes: usize::MAX,
         reverse: false,
     };
     let page = rows.read(slice).await?;
-    page.rows.first().map(|row| RecordHead::read(&row.value)).transpose().map_err(unreadable)
+    let read = |row: &Row| {
+        if row.clustering.is_empty() {
+            Marker::read(&row.value).map(Proof::Erased)
+        } else {
+            RecordHead::read(&row.value).map(Proof::Record)
+        }
+    };
+    page.rows.first().map(read).transpose().map_err(unreadable)
 }
 
 /// Every cut, and the checkpoint.

@@ -227,6 +227,7 @@ impl From<Refusal> for Problem {
             Refusal::RetractExpired => Code::RetractExpired,
             Refusal::AlreadySent => Code::AlreadySent,
             Refusal::NoIdentifier => Code::NoIdentifier,
+            Refusal::Erased => Code::SessionErased,
             Refusal::Rewound => Code::Rewound,
             Refusal::InvitationUsed => Code::InvitationUsed,
         };

@@ -255,6 +255,7 @@ impl Session {
             | Act::ReceiveChannelEvent(_)
             | Act::RecordDelivery(_)
             | Act::Redact { .. }
+            | Act::StopForErasure
             | Act::RemoveDeliveryTarget(_)
             | Act::StartOnChannel(_) => {}
         }

@@ -196,7 +196,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// The chat is over for whoever is here.
-    fn end_stay(&mut self, party: PartyId) {
+    pub(super) fn end_stay(&mut self, party: PartyId) {
         let idle = self.state.closed.is_some_and(|closed| closed.why == CloseWhy::Idle);
         let reason = if idle { LeaveReason::Idle } else { LeaveReason::Closed };
         self.party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });

@@ -67,6 +67,12 @@ impl Session {
         routing.chain(self.outbound_effect()).chain(self.download_effects()).collect()
     }
 
+    /// The reservations whose release no agent's journal has confirmed.
+    pub fn unconfirmed_releases(&self) -> impl Iterator<Item = (&AgentId, ReservationId)> {
+        let releases = self.line.outbox.iter().filter(|entry| entry.errand == ReservationCommand::Release);
+        releases.map(|entry| (&entry.agent, entry.reservation))
+    }
+
     fn alert(&self) -> Option<PendingEffect> {
         let parking = self.paused()?;
         let alert = Alert { seq: parking.seq, until: parking.alert_until? };

@@ -118,6 +118,7 @@ impl Act {
             | Self::Resend { seq: _ }
             | Self::AttachmentFailed(_)
             | Self::Retract { seq: _ }
+            | Self::StopForErasure
             | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }
             | Self::Remove { party: _ }

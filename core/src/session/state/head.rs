@@ -95,6 +95,9 @@ pub struct Head {
     #[store(240)]
     #[show]
     pub undelivered: Vec<Undelivered>,
+    /// Whether this is the stub of an erased conversation.
+    #[store(244)]
+    pub erased: bool,
 }
 
 impl Session {
@@ -132,6 +135,7 @@ impl Session {
             undelivered: self.messaging.delivery.undelivered.clone(),
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
+            erased: false,
         }
     }
 }

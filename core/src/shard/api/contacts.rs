@@ -1,7 +1,7 @@
 //! Requests to the contact directory: how they reach it, and how they fail.
 
 use super::RequestError;
-use crate::contact::{ContactError, ContactRequest, Identification, Outcome, Written};
+use crate::contact::{ContactErased, ContactError, ContactRequest, Identification, Outcome, Written};
 use crate::runtime::oneshot;
 
 /// A request in the directory's inbox. If `reply` is dropped, the directory has ended.
@@ -27,7 +27,7 @@ pub fn identification(outcome: Outcome) -> Result<Identification, DirectoryError
     match outcome {
         Outcome::Identified(identification) => Ok(identification),
         Outcome::Rejected(error) => Err(error.into()),
-        Outcome::Written(_) | Outcome::Imported(_) => Err(RequestError::Unknown.into()),
+        Outcome::Written(_) | Outcome::Erased(_) | Outcome::Imported(_) => Err(RequestError::Unknown.into()),
     }
 }
 
@@ -36,6 +36,19 @@ pub fn written(outcome: Outcome) -> Result<Written, DirectoryError> {
     match outcome {
         Outcome::Written(written) => Ok(written),
         Outcome::Rejected(error) => Err(error.into()),
-        Outcome::Identified(_) | Outcome::Imported(_) => Err(RequestError::Unknown.into()),
+        Outcome::Identified(_) | Outcome::Erased(_) | Outcome::Imported(_) => {
+            Err(RequestError::Unknown.into())
+        }
+    }
+}
+
+/// The result of an erasure. An outcome of another kind leaves the result unknown.
+pub fn erased(outcome: Outcome) -> Result<ContactErased, DirectoryError> {
+    match outcome {
+        Outcome::Erased(erased) => Ok(erased),
+        Outcome::Rejected(error) => Err(error.into()),
+        Outcome::Identified(_) | Outcome::Written(_) | Outcome::Imported(_) => {
+            Err(RequestError::Unknown.into())
+        }
     }
 }

@@ -9,7 +9,9 @@ use crate::agent::event::{AgentAct, AgentInput};
 use crate::routing::WaitReport;
 use crate::runtime::oneshot;
 use crate::session::input::{ActRequest, FromAgent, ReservationReply};
+use crate::shard::api::background::erasure::ErasureRequest;
 use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
+use crate::store::erasure::Marker;
 use crate::store::journal::epoch_start::Chain;
 use crate::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
 use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
@@ -140,6 +142,13 @@ pub struct PublishedQuery {
     pub reply: oneshot::Sender<Result<Chain, RequestError>>,
 }
 
+/// See [`super::request::Request::Erase`].
+#[derive(Debug)]
+pub struct ErasureOrder {
+    pub request: ErasureRequest,
+    pub reply: oneshot::Sender<Result<Marker, RequestError>>,
+}
+
 /// Something for a worker.
 #[derive(Debug)]
 pub enum Msg {
@@ -155,6 +164,7 @@ pub enum Msg {
     Recovered(oneshot::Sender<()>),
     Published(PublishedQuery),
     Import(Box<super::background::import::ToImporter>),
+    Erase(Box<ErasureOrder>),
     /// The maintenance jobs have used up their timestamps, so the shard needs a new epoch.
     RenewEpoch,
     /// End, when nothing is in flight any more or so much time has passed. Nothing new is decided.

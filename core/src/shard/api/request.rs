@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::background::erasure::ErasureRequest;
 use super::background::import::{RecordImport, RecordImported};
 use super::overview::Overview;
 use super::queues::QueueStatus;
@@ -11,6 +12,7 @@ use crate::codec::{Peer, Row, Writer};
 use crate::contact::{ContactRequest, Outcome};
 use crate::routing::WaitReport;
 use crate::session::input::ActRequest;
+use crate::store::erasure::Marker;
 use crate::store::journal::Epoch;
 use crate::store::journal::epoch_start::Chain;
 use crate::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId};
@@ -73,6 +75,11 @@ pub enum Request {
     /// Which rows of a journal are published. With `load`, the owner starts to load it if necessary.
     #[peer(240)]
     Published { #[peer(240)] journal: JournalId, #[peer(241)] load: bool },
+    #[peer(244)]
+    Erase(#[peer(244)] Box<ErasureRequest>),
+    /// Has one node purge its search index.
+    #[peer(245)]
+    PurgeSearch,
 }
 
 /// Also writes the unused field `known`, without which the first release rejects the request.
@@ -94,7 +101,9 @@ impl Request {
                 place::shard_of_agent(agent, shards)
             }
             Self::Published { journal, .. } => place::shard_of_journal(journal, shards),
+            Self::Erase(request) => place::shard_of_journal(&request.journal, shards),
             Self::QueuePosition { .. }
+            | Self::PurgeSearch
             | Self::WaitReport { .. }
             | Self::QueueStats
             | Self::StoreAnswers
@@ -148,6 +157,8 @@ pub enum Response {
     /// The chain of the published events; empty if the journal is not in memory or not claimed yet.
     #[peer(240)]
     Published(#[peer(240)] Chain),
+    #[peer(244)]
+    Erased(#[peer(244)] Marker),
 }
 
 /// A response of the wrong kind is the other node's bug. The outcome is then reported as unknown, which is
@@ -190,6 +201,8 @@ of_kind! {
     into_published -> Chain: Self::Published(chain) => chain;
     /// The result of an import.
     into_imported -> RecordImported: Self::Imported(imported) => imported;
+    /// The marker of the erased journal.
+    into_marker -> Marker: Self::Erased(marker) => marker;
     /// All queues.
     into_queues -> BTreeMap<String, QueueStatus>: Self::Queues(queues) => queues;
     /// Conversations and agents.

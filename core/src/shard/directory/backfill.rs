@@ -10,8 +10,9 @@ use futures_util::future::try_join_all;
 
 use super::{Attempt, Directory, IN_FLIGHT};
 use crate::limits;
-use crate::shard::history::records::{FIRST_RECORD, clear_list, month, next_month};
+use crate::shard::history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
 use crate::store::contacts::{Backfill, rows};
+use crate::store::erasure;
 use crate::store::journal::record::{self, index_key, index_partition, parse_index_key};
 use crate::store::rows::{Mutation, Slice, Table};
 use crate::types::{JournalId, SessionId, Time};
@@ -168,6 +169,10 @@ impl Directory {
             });
         }
         self.write(hashed).await;
+        // An erasure may have deleted the hashed rows just before, and the embedded store keeps no tombstones.
+        if erasure::marker(&*self.services.rows, &id).await?.is_some() {
+            self.write(erase_attribute_rows(&head, &self.services.hasher)).await;
+        }
         self.write(clear).await;
         crate::metrics::contacts().backfilled.inc();
         Ok(())

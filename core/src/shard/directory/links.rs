@@ -39,20 +39,24 @@ impl Directory {
     }
 
     /// The conversation's link and contact, after creating the link if necessary; `None` if the conversation
-    /// remains its own contact. The caller has locked the session and its identifiers.
+    /// remains its own contact or is erased. The caller has locked the session and its identifiers.
     pub(super) async fn ensure_link(
         &self,
         conversation: &Conversation,
         inherits: Option<SessionId>,
     ) -> Attempt<Option<(Link, Contact)>> {
         let reader = self.services.contacts();
-        if let Some(link) = reader.link(conversation.session).await? {
+        let (head, link) = reader.stored_head_and_link(conversation.session).await?;
+        if head.is_some_and(|head| head.erased) {
+            return Ok(None);
+        }
+        if let Some(link) = link {
             crate::metrics::contacts().repeated.inc();
             return self.confirm_link(conversation, link).await.map(Some);
         }
         let request = self.own_request("identify", conversation.session, 0);
         let inherited = match inherits {
-            Some(predecessor) => reader.link(predecessor).await?,
+            Some(predecessor) => self.inheritable_link(predecessor).await?,
             None => None,
         };
         let (contact, link) = if let Some(inherited) = inherited {
@@ -67,6 +71,13 @@ impl Directory {
             (contact, new_link(profile, decision.verified, decision.position))
         };
         Ok(Some((self.store_link(conversation, link).await?, contact)))
+    }
+
+    /// A conversation's link, unless its contact was erased while the conversation was held.
+    async fn inheritable_link(&self, session: SessionId) -> Attempt<Option<Link>> {
+        let reader = self.services.contacts();
+        let Some(link) = reader.link(session).await? else { return Ok(None) };
+        Ok(reader.contact(link.contact).await?.map(|_| link))
     }
 
     /// Reads a link's contact, and stores again whatever is of an earlier epoch.
@@ -135,7 +146,10 @@ impl Directory {
     ) -> Attempt<Written> {
         let session = conversation.session;
         let guard = self.lock_subjects(&[session.0, target.map_or(session.0, |id| id.0)], identifiers).await;
-        let old = self.services.contacts().link(session).await?;
+        let (head, old) = self.services.contacts().stored_head_and_link(session).await?;
+        if head.is_some_and(|head| head.erased) {
+            return Err(ContactError::NoContact.into());
+        }
         let known =
             old.as_ref().and_then(|link| link.requests.iter().find(|known| known.id == request.id)).copied();
         let (link, contact) = match old.zip(known) {

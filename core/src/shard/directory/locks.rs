@@ -17,6 +17,16 @@ pub(super) struct Locks(Box<[Mutex<()>]>);
 /// Releases its locks when it is dropped.
 pub(super) struct Guard<'a>(#[expect(dead_code, reason = "held for its drop")] Vec<MutexGuard<'a, ()>>);
 
+/// Which contacts a read finds.
+#[derive(Clone, Copy)]
+enum Lookup {
+    /// Including a conversation's own contact.
+    Any,
+    Stored,
+    /// The stored ones, including erased ones.
+    Merged,
+}
+
 impl Locks {
     pub(super) fn new() -> Self {
         Self((0..STRIPES).map(|_| Mutex::new(())).collect())
@@ -47,12 +57,18 @@ impl Directory {
     async fn lock_and_read(
         &self,
         ids: &[ContactId],
-        only_stored: bool,
+        lookup: Lookup,
     ) -> Attempt<(Guard<'_>, Vec<Option<Contact>>)> {
         let reader = self.services.contacts();
         let read = |id: ContactId| {
             let reader = &reader;
-            async move { if only_stored { reader.stored_contact(id).await } else { reader.contact(id).await } }
+            async move {
+                match lookup {
+                    Lookup::Any => reader.contact(id).await,
+                    Lookup::Stored => reader.stored_contact(id).await,
+                    Lookup::Merged => reader.merged(id).await,
+                }
+            }
         };
         let mut locked: BTreeSet<[u8; 16]> = ids.iter().map(|id| id.0).collect();
         loop {
@@ -66,9 +82,15 @@ impl Directory {
         }
     }
 
+    /// Locks and reads a contact with its members, even if it is erased.
+    pub(super) async fn lock_merged(&self, id: ContactId) -> Attempt<(Guard<'_>, Option<Contact>)> {
+        let (guard, mut contacts) = self.lock_and_read(&[id], Lookup::Merged).await?;
+        Ok((guard, contacts.pop().flatten()))
+    }
+
     /// Locks and reads the stored contacts among these ids, each once.
     pub(super) async fn lock_candidates(&self, ids: &[ContactId]) -> Attempt<(Guard<'_>, Vec<Contact>)> {
-        let (guard, contacts) = self.lock_and_read(ids, true).await?;
+        let (guard, contacts) = self.lock_and_read(ids, Lookup::Stored).await?;
         let mut seen = BTreeSet::new();
         Ok((guard, contacts.into_iter().flatten().filter(|contact| seen.insert(contact.id())).collect()))
     }
@@ -78,7 +100,7 @@ impl Directory {
         &self,
         ids: [ContactId; N],
     ) -> Attempt<(Guard<'_>, [Contact; N])> {
-        let (guard, contacts) = self.lock_and_read(&ids, false).await?;
+        let (guard, contacts) = self.lock_and_read(&ids, Lookup::Any).await?;
         let found: Vec<Contact> = contacts.into_iter().flatten().collect();
         Ok((guard, found.try_into().map_err(|_| ContactError::NoContact)?))
     }

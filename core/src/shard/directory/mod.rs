@@ -10,11 +10,13 @@
 //! | `links` | Identifies a conversation, or moves it to another contact |
 //! | `changes` | Edits, notes, merges, splits and items |
 //! | `import` | Contacts and links from another store |
+//! | `erasure` | Unlinks erased conversations, and erases contacts |
 //! | `backfill` | Links the records that were created below level 3 |
 
 mod backfill;
 mod blocks;
 mod changes;
+mod erasure;
 mod import;
 mod links;
 mod locks;
@@ -33,7 +35,7 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 use parking_lot::Mutex;
 
 use self::locks::Locks;
-use crate::contact::{ContactError, ContactRequest, LEVEL, Outcome};
+use crate::contact::{ContactErased, ContactError, ContactRequest, LEVEL, Outcome};
 use crate::runtime::mpsc;
 use crate::shard::api::RequestError;
 use crate::shard::api::contacts::ToDirectory;
@@ -119,7 +121,10 @@ impl Directory {
         if reply.is_closed() {
             return;
         }
+        // Erasure frees space, so it may use the reserve.
+        let is_erasure = matches!(request, ContactRequest::Unlink(_) | ContactRequest::Erase(_));
         let result = match self.services.rows.admits() {
+            Some(Refused::Full) if is_erasure => self.outcome(&request).await,
             Some(Refused::Full) => Err(RequestError::Full),
             Some(Refused::Busy) => Err(RequestError::Busy { retry_ms: crate::limits::REPEAT_AFTER }),
             Some(Refused::Closing) => Err(RequestError::Closing),
@@ -163,6 +168,10 @@ impl Directory {
             ContactRequest::Identify(identify) => self.identify(identify).await.map(Outcome::Identified),
             ContactRequest::Import(import) => self.import(import).await.map(Outcome::Imported),
             ContactRequest::Change(change) => self.change(change).await.map(Outcome::Written),
+            ContactRequest::Unlink(session) => {
+                self.unlink(*session).await.map(|()| Outcome::Erased(ContactErased::default()))
+            }
+            ContactRequest::Erase(erasure) => self.erase_contact(erasure).await.map(Outcome::Erased),
         }
     }
 

@@ -7,6 +7,7 @@ use crate::agent::event::{AgentEvent, AgentEventKind};
 use crate::limits;
 use crate::store::journal::Epoch;
 use crate::store::journal::adopt::{Read, Verdict, adopt};
+use crate::store::reading::Proof;
 use crate::store::rows::{ReadError, Rows};
 use crate::store::{self, codec};
 use crate::types::{AgentId, JournalId, Seq, Time};
@@ -31,7 +32,11 @@ pub async fn availability(
     days.retain(|events| events.first().is_some_and(|opened| opened.at < to));
     for run in (1..run).rev().take(DAYS_MAX) {
         let id = JournalId::Agent(agent.clone(), run);
-        let Some(record) = store::reading::proof(rows, &id).await? else { break };
+        let record = match store::reading::proof(rows, &id).await? {
+            Some(Proof::Record(record)) => record,
+            // Days expire from the oldest on.
+            Some(Proof::Erased(_)) | None => break,
+        };
         let day = codec::decode_agent(&record.state).map_err(|error| ReadError(error.to_string()))?;
         if day.last_at() < from {
             break;

@@ -158,6 +158,8 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
         Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
         Act::Redact { redaction, .. } => matches!(kind, Kind::MessageRedacted(stored) if stored == redaction),
+        // It has no content.
+        Act::StopForErasure => true,
         Act::StartOnChannel(start) => same_start(start, event),
         // The node derives these ids itself, and a provider may change the content of a redelivery.
         Act::ReceiveChannelEvent(_)

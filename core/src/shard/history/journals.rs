@@ -44,16 +44,28 @@ pub fn chain_up_to(chain: &Chain, last: Seq) -> Chain {
     part
 }
 
-/// The events of a record; `None` if there is no complete record.
+/// What the table of records shows of a journal.
+#[derive(Debug)]
+pub enum Archived<E> {
+    /// It has no complete record.
+    Missing,
+    Erased,
+    Events(Vec<E>),
+}
+
+/// Reads a journal's record.
 pub async fn archived<E>(
     rows: &dyn Rows,
     id: &JournalId,
     decode: Decode<E>,
-) -> Result<Option<Vec<E>>, SourceError> {
+) -> Result<Archived<E>, SourceError> {
     let mut budget = JOURNAL_BYTES_MAX;
     let found = scan(rows, Table::Records, keys::journal(id).into(), &mut budget).await?;
+    if found.first().is_some_and(|first| first.clustering.is_empty()) {
+        return Ok(Archived::Erased);
+    }
     let Some((head, parts)) = found.split_first().filter(|(first, _)| first.clustering == part_key(0)) else {
-        return Ok(None);
+        return Ok(Archived::Missing);
     };
     let head = RecordHead::read(&head.value).map_err(unreadable)?;
     let mut events = Vec::new();
@@ -62,7 +74,7 @@ pub async fn archived<E>(
             push(&mut events, seq, &body, decode)?;
         }
     }
-    complete(events, head.last).map(Some)
+    complete(events, head.last).map(Archived::Events)
 }
 
 /// Reads the end of a journal without its owner.

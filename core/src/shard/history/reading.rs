@@ -10,11 +10,12 @@ use crate::session::event::{Actor, Event};
 use crate::session::input::ActRequest;
 use crate::session::redaction::Redactions;
 use crate::store::codec;
+use crate::store::erasure::Marker;
 use crate::store::journal::adopt::Read;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::{Unreadable, keys};
-use crate::store::reading;
+use crate::store::reading::{self, Proof};
 use crate::store::rows::{ReadError, Rows, Slice, Table};
 use crate::types::{AgentId, JournalId, Seq};
 
@@ -47,6 +48,8 @@ pub enum Opened {
     Journal(JournalId, Read, HeldBefore),
     /// The record: the interaction is over. The flag says that its journal is not removed yet.
     Record(JournalId, RecordHead, bool),
+    /// The erasure marker.
+    Erased(JournalId, Marker),
 }
 
 /// Finds an agent's present day: the first without a record, from the one that was noted last.
@@ -67,6 +70,8 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
                 held = day.carried_over();
                 run += 1;
             }
+            // The newest archived day is never erased, so the next one has a record or a marker too.
+            Opened::Erased(..) => run += 1,
             // It was noted, and its first event was lost with its owner: what it begins with stands in the record before it.
             Opened::Journal(_, read, _) if is_ahead && never_began(&read) => run -= 1,
             found @ Opened::Journal(..) => return Ok(found),
@@ -88,7 +93,10 @@ pub async fn journal(rows: &dyn Rows, id: JournalId, held: HeldBefore) -> Result
     let (read, proof) = reading::open(rows, &id).await?;
     match proof {
         None => Ok(Opened::Journal(id, read, held)),
-        Some(proof) => Ok(Opened::Record(id, proof, !read.cuts.is_empty() || !read.rows.is_empty())),
+        Some(Proof::Erased(marker)) => Ok(Opened::Erased(id, marker)),
+        Some(Proof::Record(proof)) => {
+            Ok(Opened::Record(id, proof, !read.cuts.is_empty() || !read.rows.is_empty()))
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use crate::session::event::Actor;
 use crate::session::{Head, Undelivered};
 use crate::shard::api::{Principal, RecordPage, RecordQuery};
 use crate::store::contacts::{ContactReader, Hasher};
+use crate::store::erasure::ERASED;
 use crate::store::journal::record::{self, index_key, index_partition, parse_index_key};
 use crate::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use crate::text::normalize::fold;
@@ -31,6 +32,20 @@ pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
         None => clear_list(key, value),
     }));
     names
+}
+
+/// An erasure's deletes of the rows that list a record under its attributes, hashed and in clear text.
+#[must_use]
+pub fn erase_attribute_rows(head: &Head, hasher: &Hasher) -> Vec<Mutation> {
+    let lists =
+        head.contact.iter().flat_map(|(key, value)| [hasher.record_list(key, value), clear_list(key, value)]);
+    let delete = |list: String| Mutation::Delete {
+        table: Table::RecordIndex,
+        partition: index_partition(&list, &month(head.started)),
+        clustering: index_key(head.started, &JournalId::Session(head.id)),
+        timestamp: ERASED,
+    };
+    lists.map(delete).collect()
 }
 
 /// The index of the records with a failed delivery to a channel or webhook.

@@ -19,7 +19,7 @@ use crate::store::journal::record;
 use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
 use crate::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, Time};
 
-/// The most closed conversations that one request to reopen skips.
+/// The most closed or erased conversations that one request skips.
 const SKIPPED_MAX: usize = 256;
 /// The customer's party in a reopened conversation.
 const CUSTOMER: PartyId = PartyId(1);
@@ -72,16 +72,21 @@ pub async fn list(
         None => first,
     };
     let mut page = RecordPage::default();
-    while let Some(head) = heads.head(next).await.map_err(|_| RequestError::Unknown)? {
-        if head.thread.unwrap_or(next) != first {
+    let mut erased = 0;
+    while let (Some(head), _) = heads.stored_head_and_link(next).await.map_err(|_| RequestError::Unknown)? {
+        if !head.erased && head.thread.unwrap_or(next) != first {
             return Err(BAD_CURSOR.into());
         }
-        if page.heads.len() >= paging.limit.clamp(1, limits::RECORDS_PAGE) {
+        if page.heads.len() >= paging.limit.clamp(1, limits::RECORDS_PAGE) || erased >= SKIPPED_MAX {
             page.cursor = Some(next.to_string());
             break;
         }
         next = following(rows, hasher, &head).await.map_err(|_| RequestError::Unknown)?;
-        page.heads.push((head.id, head));
+        if head.erased {
+            erased += 1;
+        } else {
+            page.heads.push((head.id, head));
+        }
     }
     Ok(page)
 }
@@ -123,9 +128,13 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             return Err(Refusal::SessionOpen.into());
         }
         let mut nick = self.nick_of(session, party).await?;
+        let mut next = successor(&self.hasher, session);
         for _ in 0..SKIPPED_MAX {
-            let next = successor(&self.hasher, last.id);
             let summary = match self.summary(next).await {
+                Err(RequestError::Refused(Refusal::Erased)) => {
+                    next = successor(&self.hasher, next);
+                    continue;
+                }
                 Err(RequestError::Refused(Refusal::NoSession)) => {
                     if last.id != session {
                         nick = self.nick_of(last.id, CUSTOMER).await?;
@@ -141,7 +150,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             if summary.head.ended.is_none() {
                 return rejoin(&summary);
             }
-            last = summary.head;
+            (next, last) = (successor(&self.hasher, next), summary.head);
         }
         Err(Refusal::ReopenExpired.into())
     }

@@ -150,6 +150,10 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         self.streams.detach_agent(agent, to);
     }
 
+    fn cluster(&self) -> Option<OwnerSearch> {
+        Some(self.search.clone())
+    }
+
     fn has_matchmaker(&self) -> bool {
         let shard = place::shard_of_matchmaker(self.search.local_shards.count());
         matches!(self.search.owners.owner(shard), Owner::Here(_))

@@ -9,7 +9,7 @@ use crate::session::input::ActRequest;
 use crate::shard::api::background::import::ToImporter;
 use crate::shard::api::contacts::ToDirectory;
 use crate::shard::api::messages::{
-    PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
+    ErasureOrder, PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
 };
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Mailbox, Principal, RequestError, Wait};
@@ -84,11 +84,21 @@ impl LocalCalls {
                 let sent = self.local_shards.import(ToImporter { request: *request, reply });
                 answered(sent, answer, Response::Imported)
             }
+            Request::Erase(request) => {
+                let (reply, answer) = oneshot::channel();
+                answered(
+                    self.local_shards.erase(ErasureOrder { request: *request, reply }),
+                    answer,
+                    Response::Erased,
+                )
+            }
             Request::Recovered { shard, .. } => self.recovered(shard),
             // No worker knows these: `server` says them for its node.
-            Request::QueueStats | Request::StoreAnswers | Request::Overview | Request::Reopen { .. } => {
-                Box::pin(std::future::ready(Err(Missed::NotOwner)))
-            }
+            Request::QueueStats
+            | Request::StoreAnswers
+            | Request::Overview
+            | Request::PurgeSearch
+            | Request::Reopen { .. } => Box::pin(std::future::ready(Err(Missed::NotOwner))),
         }
     }
 

@@ -5,7 +5,7 @@
 //! |---|---|
 //! | `cluster`, [`single_node`] | the router of a process in a cluster, and of a node that owns every shard |
 //! | `staff` | what a node's router answers by itself |
-//! | `source` | reads whole journals for background consumers |
+//! | `background` | reads whole journals for background consumers, and erases them |
 //! | `inbound` | takes a messaging provider's event to its conversation |
 //! | `owner_search` | waits for an owner, and tries again |
 //! | [`local_calls`] | calls to the workers of this node |
@@ -15,6 +15,7 @@
 //! | [`edge`] | what nodes tell processes that serve customers alone, and what they let them do |
 
 mod accounts;
+mod background;
 mod cluster;
 pub mod edge;
 mod frames;
@@ -25,7 +26,6 @@ mod remote;
 mod replay;
 mod server;
 pub mod single_node;
-mod source;
 mod staff;
 mod stream;
 mod streams;

@@ -104,6 +104,7 @@ impl PeerServer {
         match &request {
             // Any node can say that.
             Request::StoreAnswers => return self.store().await,
+            Request::PurgeSearch => return self.purge_search().await,
             Request::Overview => {
                 return Answer(Ok(Response::Overview(Box::new(self.services.overviews.here()))));
             }
@@ -132,6 +133,17 @@ impl PeerServer {
         match select(services.rows.check_fence(FenceKey { generation: 0, number: 0 }), late).await {
             Either::Left((Ok(_), _)) => Answer(Ok(Response::Yes)),
             Either::Left((Err(_), _)) | Either::Right(_) => Answer(Err(RequestError::Unknown.into())),
+        }
+    }
+
+    async fn purge_search(&self) -> Answer {
+        let Some(ports) = self.services.erasure_ports.get() else {
+            return Answer(Err(RequestError::Closing.into()));
+        };
+        let late = self.services.runtime.sleep(super::background::PURGE_WAIT);
+        match select(ports.index.purge(), late).await {
+            Either::Left(_) => Answer(Ok(Response::Yes)),
+            Either::Right(_) => Answer(Err(RequestError::Unknown.into())),
         }
     }
 

@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::source::NodeSource;
+use super::OwnerSearch;
+use super::background::{NodeEraser, NodeSource};
 use crate::agent::event::AgentEvent;
 use crate::center::Person;
 use crate::runtime::watch;
+use crate::shard::api::background::erasure::{Eraser, ErasurePorts};
 use crate::shard::api::background::{Background, JournalSource, MaintenanceJob};
 use crate::shard::api::overview::Seen;
 use crate::shard::api::parking::{Paging, ParkingLists};
@@ -37,6 +39,11 @@ pub trait NodeRouter: SessionRouter {
 
     /// [`StaffRouter::detach_agent`].
     fn detach_device(&self, agent: &AgentId, to: &Mailbox);
+
+    /// The way to the other nodes; `None` on a single node.
+    fn cluster(&self) -> Option<OwnerSearch> {
+        None
+    }
 
     /// Whether the matchmaker is on this node.
     fn has_matchmaker(&self) -> bool {
@@ -124,6 +131,15 @@ impl<R: NodeRouter> StaffRouter for R {
 impl<R: NodeRouter> Background for R {
     fn journals(&self) -> Arc<dyn JournalSource> {
         Arc::new(NodeSource { services: Arc::new(self.services().clone()), send: self.sender() })
+    }
+
+    fn eraser(&self) -> Arc<dyn Eraser> {
+        let services = Arc::new(self.services().clone());
+        Arc::new(NodeEraser { services, send: self.sender(), cluster: self.cluster() })
+    }
+
+    fn support_erasure(&self, ports: ErasurePorts) {
+        self.services().erasure_ports.get_or_init(|| ports);
     }
 
     fn maintain(&self, job: Arc<dyn MaintenanceJob>) {

@@ -10,7 +10,7 @@ use crate::limits;
 use crate::runtime::{mpsc, oneshot, watch};
 use crate::shard::api::background::import::ToImporter;
 use crate::shard::api::contacts::{DirectoryError, ToDirectory, identification};
-use crate::shard::api::messages::{Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
+use crate::shard::api::messages::{ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::{RequestError, Wait, place};
 use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
@@ -134,6 +134,12 @@ impl LocalShards {
     pub fn import(&self, message: ToImporter) -> Result<(), Unsent<()>> {
         let shard = place::shard_of_journal(&message.request.journal, self.count());
         self.send(shard, Msg::Import(Box::new(message))).map_err(|unsent| unsent.map(drop))
+    }
+
+    /// Asks a worker of this node to erase a journal.
+    pub fn erase(&self, order: ErasureOrder) -> Result<(), Unsent<()>> {
+        let shard = place::shard_of_journal(&order.request.journal, self.count());
+        self.send(shard, Msg::Erase(Box::new(order))).map_err(|unsent| unsent.map(drop))
     }
 
     /// Asks a worker of this node to end its epoch, and waits for room in its queue.

@@ -4,13 +4,14 @@
 pub mod local;
 pub mod recovery;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use crate::center::Person;
 use crate::runtime::{Runtime, watch};
 use crate::session::Refusal;
 use crate::shard::api::access::Access;
 use crate::shard::api::background::MaintenanceJob;
+use crate::shard::api::background::erasure::ErasurePorts;
 use crate::shard::api::outbound::OutboundPort;
 use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
@@ -60,6 +61,8 @@ pub struct NodeServices {
     pub hasher: Hasher,
     /// The jobs that run beside the contact directory.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
+    /// The node's files and search index; set soon after it starts.
+    pub erasure_ports: Arc<OnceLock<ErasurePorts>>,
 }
 
 impl NodeServices {

@@ -183,6 +183,7 @@ pub async fn services(
         hasher: Hasher::new(&secret),
         secret,
         maintenance_jobs: Default::default(),
+        erasure_ports: Arc::default(),
     })
 }
 

@@ -11,8 +11,8 @@
 //! | `read` | Streams, pages and summaries |
 //! | `effects` | Requests to the matchmaker, other journals and external systems |
 //! | `timers`, `center` | Deadlines; configuration changes |
-//! | `dormant`, `archive` | Unload a journal, with a wake-up or as a record |
-//! | `workers`, `maintenance` | Start and stop the workers of an incarnation, and the maintenance jobs |
+//! | `dormant`, `archive` | Unload a journal, with a wake-up or as a record; erase it |
+//! | `workers`, `stop`, `maintenance` | Start and stop the workers of an incarnation, and the maintenance jobs |
 
 mod append;
 mod archive;
@@ -26,6 +26,7 @@ mod open;
 mod publish;
 mod read;
 mod requests;
+mod stop;
 mod timers;
 pub mod workers;
 
@@ -45,9 +46,9 @@ use crate::limits;
 use crate::runtime::{Steady, mpsc, oneshot};
 use crate::session::OutboundId;
 use crate::session::event::Identified;
+use crate::shard::api::RequestError;
 use crate::shard::api::messages::{Msg, ToMatchmaker, ToSession};
 use crate::shard::api::outbound::Answer;
-use crate::shard::api::{Delivery, RequestError};
 use crate::shard::fence::FenceChecks;
 use crate::shard::history::reading::Opened;
 use crate::shard::services::NodeServices;
@@ -125,6 +126,7 @@ enum Completion {
     Dormancy(Key, dormant::DormancyStep),
     Archived(JournalId),
     Imported(Key),
+    Erasure(Box<archive::ErasureStep>),
     /// The download of an attachment ended.
     Downloaded(Key, Seq),
     /// An outbound request ended, with or without a response.
@@ -210,6 +212,9 @@ pub struct Worker {
     /// Whether the stop still waits for running deliveries.
     is_draining: bool,
     pending_gauges: effects::delivery::PendingGauges,
+    writes: archive::BackgroundWrites,
+    /// The journals that are being erased.
+    erasing: BTreeSet<JournalId>,
 }
 
 /// The work for one iteration of the loop.
@@ -260,6 +265,8 @@ impl Worker {
             stop_now: false,
             is_draining: false,
             pending_gauges: Default::default(),
+            writes: Default::default(),
+            erasing: BTreeSet::new(),
         }
     }
 
@@ -306,36 +313,6 @@ impl Worker {
         if self.deposed { End::Deposed } else { End::Stopped }
     }
 
-    /// Ends streams with "resume", accepts and opens nothing more, and lets in-flight writes finish.
-    /// Undecided requests get no response, and are retried at the next owner.
-    fn begin_stop(&mut self, journals: &mut Journals, done: oneshot::Sender<()>, within: Duration) {
-        self.stopping = Some(done);
-        let draining = self.begin_draining(journals);
-        let late = self.shared.runtime.sleep(within.saturating_add(draining));
-        self.wait(async move {
-            late.await;
-            Completion::StopNow
-        });
-        self.inbox.close();
-        self.recovering.clear();
-        self.to_open.clear();
-        journals.cancel_loading();
-        Self::disconnect_followers(journals);
-        journals.all_open().for_each(|journal| journal.held.clear());
-    }
-
-    /// Tells all followers to resume, which they do at the next owner.
-    fn disconnect_followers(journals: &mut Journals) {
-        for journal in journals.all_open() {
-            for follower in journal.followers.drain(..) {
-                follower.to.put(match journal.id {
-                    JournalId::Session(session) => Delivery::Ended { session, resume: true },
-                    JournalId::Agent(..) => Delivery::AgentEnded,
-                });
-            }
-        }
-    }
-
     /// Resends unanswered effects, because they may have been lost with another shard's owner.
     fn resend_effects(&mut self, journals: &mut Journals) {
         for journal in journals.all_open() {
@@ -351,13 +328,6 @@ impl Worker {
             // The caller may have stopped waiting.
             self.recovering.drain(..).for_each(|reply| reply.send(()).unwrap_or_default());
         }
-    }
-
-    fn is_stopped(&self, journals: &mut Journals) -> bool {
-        let is_done = |journal: &mut journal::OpenJournal| {
-            journal.is_settled() && !(self.is_draining && journal.deliveries.has_unrecorded_request())
-        };
-        self.stopping.is_some() && (self.stop_now || journals.all_open().all(is_done))
     }
 
     fn on_message(&mut self, journals: &mut Journals, msg: Msg) {
@@ -377,6 +347,7 @@ impl Worker {
             }
             Msg::Published(query) => self.report_published(journals, query),
             Msg::Import(message) => self.import(journals, *message),
+            Msg::Erase(order) => self.erase(journals, *order),
             Msg::RenewEpoch => self.stamps.use_up(),
             Msg::Stop(done, within) => self.begin_stop(journals, done, within),
         }
@@ -412,6 +383,7 @@ impl Worker {
             Completion::Downloaded(key, attachment) => Self::on_downloaded(journals, &key, attachment),
             Completion::Imported(key) => self.on_imported(journals, key),
             Completion::Archived(id) => self.on_archived(journals, &id),
+            Completion::Erasure(step) => self.on_erasure_step(journals, *step),
             Completion::Outbound(key, outbound, answer) => {
                 self.on_outbound_response(journals, key, outbound, answer)
             }

@@ -1,6 +1,7 @@
 //! The rows of contacts: their keys and mutations, and a reader that any node can use. Only the contact
 //! directory (`shard::directory`) writes them. `docs/protocol.md` lists the rows and their rules.
 
+pub mod erasure;
 mod history;
 pub mod keys;
 mod reader;
@@ -9,6 +10,7 @@ mod search;
 #[cfg(test)]
 mod tests;
 
+pub use erasure::HistoryRow;
 pub use history::{HistoryCursor, HistoryEntry, HistoryPage, HistoryQuery};
 pub use keys::Hasher;
 pub use reader::ContactReader;

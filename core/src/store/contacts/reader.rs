@@ -15,7 +15,7 @@ use crate::session::Head;
 use crate::store::codec::decode_head;
 use crate::store::journal::keys::journal;
 use crate::store::reading;
-use crate::store::rows::{Page, ReadError, Rows, Slice, Table};
+use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
 use crate::types::{ContactId, JournalId, SessionId};
 
 /// Reads contacts from the store. It checks no access rights.
@@ -36,8 +36,8 @@ impl ContactReader {
     /// The contact that an id stands for: the survivor if it was merged, or the own contact of a conversation
     /// that is linked to no other.
     pub async fn contact(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
-        if let Some(contact) = self.stored_contact(id).await? {
-            return Ok(Some(contact));
+        if let Some(contact) = self.merged(id).await? {
+            return Ok(Some(contact).filter(|contact| !contact.survivor().erased));
         }
         let (head, link) = self.head_and_link(SessionId(id.0)).await?;
         let head = head.filter(|_| link.is_none_or(|link| link.contact == id));
@@ -46,6 +46,11 @@ impl ContactReader {
 
     /// Like [`Self::contact`], but only for an id that has a profile.
     pub async fn stored_contact(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
+        Ok(self.merged(id).await?.filter(|contact| !contact.survivor().erased))
+    }
+
+    /// Like [`Self::stored_contact`], but also for an erased contact.
+    pub async fn merged(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
         let Some(survivor) = self.survivor(id).await? else { return Ok(None) };
         let mut contact = Contact::single(survivor);
         let mut next = 0;
@@ -88,13 +93,28 @@ impl ContactReader {
         Ok(Some(Link { contact, ..link }))
     }
 
-    /// A record's head.
+    /// A record's head; `None` also if it is erased.
     pub async fn head(&self, session: SessionId) -> Result<Option<Head>, ReadError> {
         Ok(self.head_and_link(session).await?.0)
     }
 
-    /// A record's head and its link row, in one read. Either may be stored before the other.
+    /// The stub of an erased conversation.
+    pub async fn stub(&self, session: SessionId) -> Result<Option<Head>, ReadError> {
+        Ok(self.stored_head_and_link(session).await?.0.filter(|head| head.erased))
+    }
+
+    /// A record's head and its link row, in one read. Either may be stored before the other, and an erased
+    /// conversation has neither.
     pub async fn head_and_link(&self, session: SessionId) -> Result<(Option<Head>, Option<Link>), ReadError> {
+        let (head, link) = self.stored_head_and_link(session).await?;
+        Ok(if head.as_ref().is_some_and(|head| head.erased) { (None, None) } else { (head, link) })
+    }
+
+    /// Like [`Self::head_and_link`], but the head may be a stub.
+    pub async fn stored_head_and_link(
+        &self,
+        session: SessionId,
+    ) -> Result<(Option<Head>, Option<Link>), ReadError> {
         let partition = journal(&JournalId::Session(session)).into();
         let page = self.page(Table::RecordHeads, partition, Bytes::new(), 2).await?;
         let value = |key: &[u8]| page.rows.iter().find(|row| row.clustering == key).map(|row| &row.value[..]);
@@ -113,8 +133,7 @@ impl ContactReader {
     pub async fn notes(&self, contact: &Contact) -> Result<Vec<Note>, ReadError> {
         let mut notes: Vec<Note> = Vec::new();
         for profile in contact.profiles() {
-            let partition = keys::notes(profile.id);
-            for row in reading::partition(&*self.rows, Table::Contacts, partition, Bytes::new()).await? {
+            for row in self.partition(keys::notes(profile.id)).await? {
                 notes.push(decode(&row.value)?);
             }
             notes.sort_by_key(|note| Reverse((note.at, note.id)));
@@ -157,6 +176,10 @@ impl ContactReader {
     async fn single<T: codec::Row<Store>>(&self, partition: Bytes) -> Result<Option<T>, ReadError> {
         let page = self.page(Table::Contacts, partition, Bytes::new(), 1).await?;
         page.rows.first().map(|row| decode(&row.value)).transpose()
+    }
+
+    pub(super) async fn partition(&self, partition: Bytes) -> Result<Vec<Row>, ReadError> {
+        reading::partition(&*self.rows, Table::Contacts, partition, Bytes::new()).await
     }
 
     pub(super) async fn page(

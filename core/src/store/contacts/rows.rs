@@ -50,9 +50,9 @@ pub(super) struct HistoryValue {
 
 /// The value of a row in the list of all contacts.
 #[derive(Row)]
-struct ListValue {
+pub(super) struct ListValue {
     #[store(1)]
-    changed: Time,
+    pub(super) changed: Time,
 }
 
 fn encode(value: &impl Row<Store>) -> Bytes {
@@ -75,7 +75,7 @@ fn delete(partition: Bytes, clustering: Bytes, stamp: u64) -> Mutation {
     Mutation::Delete { table: Table::Contacts, partition, clustering, timestamp: stamp.cast_signed() }
 }
 
-fn id_key(contact: ContactId) -> Bytes {
+pub(super) fn id_key(contact: ContactId) -> Bytes {
     Bytes::copy_from_slice(&contact.0)
 }
 

@@ -1,11 +1,17 @@
 //! The rows that remain of an erased journal: the marker, which overrides every other row, and the stub in
 //! place of a conversation's head. `docs/protocol.md` gives the rules.
 
+mod inventory;
+mod stub;
+
 use bytes::Bytes;
 
+pub use self::inventory::Inventory;
+pub use self::stub::Stub;
 use crate::codec::{Fields, Row, Store, Writer};
 use crate::store::journal::{Unreadable, keys};
-use crate::store::rows::{Mutation, Table};
+use crate::store::reading::{self, Proof};
+use crate::store::rows::{Mutation, ReadError, Rows, Table};
 use crate::types::JournalId;
 
 /// The write timestamp of an erasure. It exceeds that of any other write.
@@ -17,10 +23,10 @@ const VERSION: u8 = 1;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
 pub struct Marker {
     /// The number of events in the record; 0 if there was no record.
-    #[store(1)]
+    #[row(1)]
     pub events: u64,
     /// The number of stored files that those events named.
-    #[store(2)]
+    #[row(2)]
     pub files: u64,
 }
 
@@ -47,4 +53,15 @@ impl Marker {
         let marker = Fields::<Store>::read(VERSION, value).and_then(|row| row.flatten());
         marker.map_err(|error| Unreadable::new("erasure marker", error))
     }
+}
+
+/// A journal's marker, if it is erased.
+///
+/// # Errors
+/// The store does not respond.
+pub async fn marker(rows: &dyn Rows, id: &JournalId) -> Result<Option<Marker>, ReadError> {
+    Ok(reading::proof(rows, id).await?.and_then(|proof| match proof {
+        Proof::Erased(marker) => Some(marker),
+        Proof::Record(_) => None,
+    }))
 }

@@ -162,7 +162,7 @@ pub async fn surely(ask: impl AsyncFn() -> life::Answer) -> (Seq, bool) {
 pub async fn recorded(node: &Node, id: SessionId) -> Seq {
     let id = JournalId::Session(id);
     loop {
-        if let Ok(Some(proof)) = reading::proof(&*node.rows, &id).await {
+        if let Ok(Some(reading::Proof::Record(proof))) = reading::proof(&*node.rows, &id).await {
             return proof.last;
         }
         node.pause(Duration::from_millis(20)).await;

@@ -3,6 +3,7 @@
 pub(super) mod consult;
 pub(super) mod contact;
 pub(super) mod deadlines;
+mod erasure;
 pub(super) mod park;
 pub(super) mod pull;
 pub(super) mod tags;

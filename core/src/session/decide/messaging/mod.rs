@@ -33,6 +33,8 @@ impl Session {
             Some(Ok(self.drop_target((*id, *why), rules, now)))
         } else if let Act::RemoveDeliveryTarget(removal) = &request.act {
             Some(self.stop_notifying(&request.by, removal, rules, now))
+        } else if let Act::StopForErasure = &request.act {
+            Some(self.stop_for_erasure(&request.by, rules, now))
         } else if let Act::StartOnChannel(start) = &request.act {
             Some(self.start_on_channel(request, start, rules, now))
         } else if let Act::Redact { redaction, audience } = &request.act {

@@ -1,12 +1,14 @@
 //! The operations of erasure, and what they need from the rest of the node. The caller decides what is erased
 //! and checks legal holds. Every operation is idempotent: after an error, call it again.
 
+use std::sync::Arc;
+
 use crate::codec::Row;
 use crate::contact::{ContactErased, ContactErasure};
 use crate::session::Head;
 use crate::shard::api::contacts::DirectoryError;
 use crate::shard::api::{RequestError, Wait};
-use crate::store::erasure::Marker;
+use crate::store::erasure::{Marker, Stub};
 use crate::store::rows::{ReadError, Table};
 use crate::types::{ContactId, JournalId, SessionId};
 
@@ -23,14 +25,24 @@ pub enum Stopped {
     Erased,
 }
 
+/// Asks a journal's owner to erase it.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct ErasureRequest {
+    #[peer(1)]
+    pub journal: JournalId,
+    /// The marker and the stub of an import.
+    #[peer(2)]
+    pub marker: Option<Marker>,
+    #[peer(3)]
+    pub stub: Option<Stub>,
+}
+
 /// The result of [`Eraser::purge_search`].
-#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SearchPurged {
     /// The nodes whose index holds no erased text any more, or that have no index.
-    #[peer(1)]
     pub purged: Vec<String>,
     /// The nodes that are up but did not finish in time. They continue by themselves.
-    #[peer(2)]
     pub pending: Vec<String>,
 }
 
@@ -73,6 +85,14 @@ pub trait Eraser: Send + Sync + 'static {
 pub trait Holds: Send + Sync + 'static {
     /// Reads the current holds. After an error, the caller must delete nothing.
     fn is_held(&self, session: SessionId) -> Wait<Result<bool, ReadError>>;
+}
+
+/// What erasures need on each node besides the store.
+pub struct ErasurePorts {
+    /// The node's name.
+    pub node: String,
+    pub files: Arc<dyn FileDeleter>,
+    pub index: Arc<dyn IndexPurger>,
 }
 
 /// A node's access to the file store, for the owners of erased conversations.

@@ -51,7 +51,7 @@ impl From<ReadError> for SourceError {
     }
 }
 
-/// The result of a read; `None` if the journal or version does not exist.
+/// The result of a read; `None` if the journal or version does not exist, or the journal is erased.
 pub type Sourced<T> = Wait<Result<Option<T>, SourceError>>;
 
 /// Reads any journal from any node. It checks no permissions, does not load dormant journals, and does not
@@ -102,6 +102,12 @@ pub trait MaintenanceJob: Send + Sync + 'static {
 pub trait Background {
     /// Reads journals, configuration versions and the store.
     fn journals(&self) -> Arc<dyn JournalSource>;
+
+    /// Erases journals and contacts.
+    fn eraser(&self) -> Arc<dyn erasure::Eraser>;
+
+    /// Gives erasures access to this node's files and search index. Only the first call has an effect.
+    fn support_erasure(&self, ports: erasure::ErasurePorts);
 
     /// Registers a job. Every node registers the same jobs when it starts.
     fn maintain(&self, job: Arc<dyn MaintenanceJob>);

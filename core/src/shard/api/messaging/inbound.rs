@@ -104,6 +104,8 @@ pub enum DropReason {
     Unmatched,
     /// It has no valid address or no content, or the session rejects it permanently.
     Rejected,
+    /// It was sent before the end of a conversation that is erased.
+    Erased,
 }
 
 /// Where the thread of an address stands.

@@ -49,7 +49,7 @@ impl PeerRights {
             Request::Contact(_) => Err(Denied("contact")),
             Request::Recovered { .. } => Err(Denied("recovered")),
             Request::Published { .. } => Err(Denied("journal")),
-            Request::Import(_) => Err(Denied("journal")),
+            Request::Import(_) | Request::Erase(_) | Request::PurgeSearch => Err(Denied("journal")),
             Request::StoreAnswers => Err(Denied("store")),
             Request::Overview => Err(Denied("overview")),
         }
@@ -86,6 +86,7 @@ impl PeerRights {
             | Response::Contact(_)
             | Response::Imported(_)
             | Response::Yes
+            | Response::Erased(_)
             | Response::Published(_)
             | Response::Overview(_)
             | Response::Reopened { .. } => response,
@@ -215,6 +216,7 @@ impl PeerRights {
             | Act::Retract { .. }
             | Act::Redact { .. }
             | Act::StartOnChannel(_)
+            | Act::StopForErasure
             | Act::Answer { .. }
             | Act::Turn { .. } => Err(Denied("act")),
         }

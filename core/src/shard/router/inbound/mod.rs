@@ -194,7 +194,7 @@ const fn outcome(result: &Result<Acknowledged, RequestError>) -> &'static str {
         Ok(Acknowledged::Stored(_)) => "stored",
         Ok(Acknowledged::Duplicate(_)) => "duplicate",
         Ok(Acknowledged::Dropped(DropReason::Blocked)) => "blocked",
-        Ok(Acknowledged::Dropped(DropReason::Unmatched)) => "ignored",
+        Ok(Acknowledged::Dropped(DropReason::Unmatched | DropReason::Erased)) => "ignored",
         Ok(Acknowledged::Dropped(DropReason::Rejected)) => "rejected",
         Err(_) => "failed",
     }

@@ -188,7 +188,9 @@ impl Inbox {
         (lookup.event.sent_at, lookup.event.search_all) = (message.event.sent_at, message.event.search_all);
         for _ in 0..STEPS_MAX {
             match self.submit(session, &lookup).await? {
-                Step::Done(duplicate @ Acknowledged::Duplicate(_)) => return Ok(Some(duplicate)),
+                Step::Done(
+                    known @ (Acknowledged::Duplicate(_) | Acknowledged::Dropped(DropReason::Erased)),
+                ) => return Ok(Some(known)),
                 Step::Redirect(Redirect::NotFound { previous: Some(previous), .. }) => session = previous,
                 Step::Redirect(Redirect::NotFound { previous: None, .. }) | Step::Missing => break,
                 Step::Done(_) | Step::Redirect(_) => return Err(RequestError::Unknown),
@@ -251,6 +253,7 @@ fn rejected(refusal: Refusal) -> Result<Step, RequestError> {
     match refusal {
         Refusal::Redirect(redirect) => Ok(Step::Redirect(*redirect)),
         Refusal::NoSession => Ok(Step::Missing),
+        Refusal::Erased => dropped(DropReason::Erased),
         Refusal::Stopped | Refusal::NoMessage => dropped(DropReason::Unmatched),
         // The owner may not have loaded the configuration that this node has.
         Refusal::Malformed { field: "service", .. } => Err(RequestError::Unknown),

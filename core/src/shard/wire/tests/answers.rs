@@ -39,6 +39,7 @@ kinds!(kind, KINDS, Answer, {
     Answer(Ok(Response::Overview(_))) => "overview",
     Answer(Ok(Response::Reopened { .. })) => "reopened",
     Answer(Ok(Response::Published(_))) => "published",
+    Answer(Ok(Response::Erased(_))) => "erased",
 });
 
 fn page() -> impl Strategy<Value = EventPage> {
@@ -156,6 +157,7 @@ fn a_head() -> Head {
         missed_deadlines: 0,
         undelivered: Vec::new(),
         channel: None,
+        erased: false,
     }
 }
 
@@ -300,6 +302,7 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
         ("imported", Response::Imported(crate::shard::api::background::import::RecordImported::Exists)),
+        ("erased", Response::Erased(crate::store::erasure::Marker { events: 9, files: 2 })),
         ("published", Response::Published(vec![(crate::store::journal::Epoch(806), Seq(9))])),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),
         ("overview", Response::Overview(an_overview().into())),

@@ -127,6 +127,7 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("leave-keep", Act::Leave { then: AfterLeave::Keep }),
         ("leave-close-if-no-agent", Act::Leave { then: AfterLeave::CloseIfNoAgent }),
         ("leave-close", Act::Leave { then: AfterLeave::Close }),
+        ("stop-for-erasure", Act::StopForErasure),
         ("remove", Act::Remove { party: PartyId(2) }),
         ("close", Act::Close),
         ("accept", Act::Accept { reservation: RESERVATION }),

@@ -12,8 +12,10 @@ use crate::codec::Peer;
 use crate::codec::tests::assert_covers;
 use crate::session::event::Notice;
 use crate::session::input::Act;
+use crate::shard::api::background::erasure::ErasureRequest;
 use crate::shard::api::background::import::{RecordEnd, RecordImport};
 use crate::shard::api::request::Request;
+use crate::store::erasure::{Marker, Stub};
 use crate::store::journal::Epoch;
 use crate::types::{JournalId, MessageId, Seq};
 
@@ -74,6 +76,8 @@ fn an_import() -> RecordImport {
 pub(super) fn samples() -> Vec<(String, Request)> {
     let asked = |ask| Request::Change { who: a_customer(), session: SESSION, ask };
     let agent = |act| Request::ChangeAgent { agent: ann(), id: MessageId("s-1".into()), act };
+    let (marker, stub) = (Some(Marker { events: 9, files: 2 }), Some(Stub::default()));
+    let erasure = ErasureRequest { journal: JournalId::Session(SESSION), marker, stub };
     let calls = [
         ("page", Request::Page { who: a_customer(), session: SESSION, from: Seq(7), limit: 500 }),
         ("summary", Request::Summary { who: a_supervisor(), session: SESSION }),
@@ -83,6 +87,8 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("queues", Request::QueueStats),
         ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
         ("store", Request::StoreAnswers),
+        ("erase", Request::Erase(Box::new(erasure))),
+        ("purge-search", Request::PurgeSearch),
         ("overview", Request::Overview),
         ("import", Request::Import(Box::new(an_import()))),
         ("published", Request::Published { journal: JournalId::Agent(ann(), 4), load: true }),

@@ -6,8 +6,8 @@ use super::leaves::{SESSION, ann};
 use crate::codec::Peer;
 use crate::codec::tests::assert_covers;
 use crate::contact::{
-    Change, ChangeRequest, ContactError, ContactRequest, ContactTags, Conversation, Edit, EntryId,
-    Identification, Identifier, Identify, NewItem, Outcome, Written,
+    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
+    Conversation, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome, Written,
 };
 use crate::shard::api::request::{Request, Response};
 use crate::types::{ContactId, MessageId, Previous, Seq, Time};
@@ -87,7 +87,12 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
             }),
         )
     });
-    let all = changes.chain([("contact-identify", ContactRequest::Identify(identify))]);
+    let erasure = ContactErasure { contact: CONTACT, keep: vec![SESSION], unused_since: Some(Time(9)) };
+    let all = changes.chain([
+        ("contact-identify", ContactRequest::Identify(identify)),
+        ("contact-unlink", ContactRequest::Unlink(SESSION)),
+        ("contact-erase", ContactRequest::Erase(erasure)),
+    ]);
     all.map(|(name, request)| (name, Request::Contact(Box::new(request)))).collect()
 }
 
@@ -108,8 +113,11 @@ pub(super) fn responses() -> Vec<(&'static str, Response)> {
         entry: Some(EntryId(5)),
         link: Some(link.clone()),
     };
-    let results =
-        [("contact-identified", Outcome::Identified(link)), ("contact-written", Outcome::Written(written))];
+    let results = [
+        ("contact-identified", Outcome::Identified(link)),
+        ("contact-written", Outcome::Written(written)),
+        ("contact-erased", Outcome::Erased(ContactErased { profiles: vec![CONTACT], notes: 1, items: 2 })),
+    ];
     let all = errors().into_iter().map(|(name, error)| (name, Outcome::Rejected(error))).chain(results);
     all.map(|(name, outcome)| (name, Response::Contact(Box::new(outcome)))).collect()
 }

@@ -97,6 +97,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::RetractExpired,
         Refusal::AlreadySent,
         Refusal::NoIdentifier,
+        Refusal::Erased,
         Refusal::Redirect(Box::new(Redirect::Continue {
             reopened: Reopened { thread: SessionId([1; 16]), reopens: SessionId([2; 16]), last_agent: None },
             history: SendHistory { sent: 2, ..SendHistory::default() },

@@ -108,6 +108,7 @@ impl Importer {
         match found.map_err(|_| RequestError::Unknown)? {
             Opened::Journal(_, read, _) if reading::never_began(&read) => {}
             Opened::Journal(..) => return Ok(RecordImported::Open),
+            Opened::Erased(..) => return Ok(RecordImported::Erased),
             Opened::Record(_, head, _) => {
                 // Its writer may have failed with it on one replica (rule 16).
                 self.store(vec![head.rewrite(id, self.stamp)]).await;

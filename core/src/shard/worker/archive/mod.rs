@@ -1,6 +1,7 @@
 //! Rule 16: archives a finished journal. The record is stored with part 0 last, then the journal is deleted,
 //! and its active-list row last of all, so that the next owner completes the work if this one fails.
 
+mod erasure;
 mod feed;
 mod import;
 mod projection;
@@ -8,14 +9,17 @@ mod redaction;
 
 use std::sync::Arc;
 
+pub(super) use erasure::{BackgroundWrites, ErasureStep};
 pub(super) use feed::FeedStatus;
 pub(super) use projection::Projection;
 
 use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
 use super::{Completion, Key, Worker, backoff};
-use crate::agent::event::{AgentAct, AgentEventKind};
+use crate::agent::event::{AgentAct, AgentEventKind, AgentInput};
 use crate::limits;
 use crate::runtime::{Runtime, oneshot};
+use crate::session::Session;
+use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::session::redaction::Redactions;
 use crate::shard::api::RequestError;
@@ -26,7 +30,7 @@ use crate::store::codec;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::record::{Parts, RecordHead, delete_journal};
 use crate::store::journal::row::Stored;
-use crate::store::reading;
+use crate::store::reading::{self, Proof};
 use crate::store::rows::{Batch, Mutation, Rows};
 use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq};
 
@@ -72,7 +76,18 @@ impl Worker {
         let unit = journal.session().map_or("", |session| session.unit());
         let change = self.change(&journal.id, (last, ChangeState::Archived), unit);
         let listing = Listing { rows: self.head_rows(journal), change };
+        journal.session().into_iter().for_each(|session| self.send_last_releases(session));
         self.start_archiver(journal.id.clone(), journal.chain.clone(), last, record, listing);
+    }
+
+    /// Frees the agents of a conversation that stopped without waiting for their journals. If this is lost, each
+    /// journal finds out with its next check.
+    fn send_last_releases(&self, session: &Session) {
+        for (agent, reservation) in session.unconfirmed_releases() {
+            let release =
+                AgentInput::Errand { reservation, errand: ReservationCommand::Release, missed: false };
+            self.shared.local_shards.tell_agent(agent, ToAgent::Errand(session.id(), release));
+        }
     }
 
     /// The journal has a record: serves the waiting inputs from it, and completes the archiving.
@@ -127,8 +142,10 @@ impl Worker {
         let unlists = self.unlists(&id, places);
         let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
         let archiver = Archiver { rows, runtime, id: id.clone(), chain, last, record, listing, unlists };
+        let writer = self.writes.begin(&id);
         self.wait(async move {
             archiver.run().await;
+            drop(writer);
             Completion::Archived(id)
         });
     }
@@ -234,9 +251,16 @@ pub(super) const fn denial(message: &FromAgent) -> Option<(ReservationId, Reserv
 impl Archiver {
     /// Runs the steps in order. A write with an unknown outcome is retried with the same bytes.
     async fn run(self) {
-        let head = match &self.record {
+        let proof = match &self.record {
             Record::New(state, redactions) => self.build(state.clone(), redactions).await,
-            Record::Found(head) => (**head).clone(),
+            Record::Found(head) => Proof::Record((**head).clone()),
+        };
+        let head = match proof {
+            Proof::Record(head) => head,
+            Proof::Erased(marker) => {
+                self.store(vec![marker.put(&self.id)]).await;
+                return self.store(self.unlists.clone()).await;
+            }
         };
         self.store(vec![head.put(&self.id)]).await;
         self.store(self.listing.rows.clone()).await;
@@ -252,14 +276,14 @@ impl Archiver {
     }
 
     /// Writes the event parts and returns part 0. If a previous owner is concurrently deleting the journal,
-    /// returns that owner's part 0.
-    async fn build(&self, state: Vec<u8>, redactions: &Redactions) -> RecordHead {
+    /// returns that owner's part 0 or marker.
+    async fn build(&self, state: Vec<u8>, redactions: &Redactions) -> Proof {
         let mut parts = Parts::default();
         let mut at = Seq(0);
         while at < self.last {
             let page = match self.page(at).await {
                 Ok(page) => page,
-                Err(head) => return head,
+                Err(proof) => return proof,
             };
             for (seq, stored) in page {
                 at = seq;
@@ -271,12 +295,12 @@ impl Archiver {
         if let Some(part) = parts.close(&self.id) {
             self.store(vec![part]).await;
         }
-        RecordHead { parts: parts.count(), last: self.last, state }
+        Proof::Record(RecordHead { parts: parts.count(), last: self.last, state })
     }
 
     /// Reads the next events with retries, so that one failed read does not restart a long record. If a
     /// published event is missing, a record must exist, because a journal is never deleted before that.
-    async fn page(&self, at: Seq) -> Result<Vec<(Seq, Stored)>, RecordHead> {
+    async fn page(&self, at: Seq) -> Result<Vec<(Seq, Stored)>, Proof> {
         let mut tries = 0;
         loop {
             let range = (at, self.last);
@@ -285,8 +309,8 @@ impl Archiver {
                 Ok(_) => tracing::warn!("cannot archive a record yet because an event is missing; retrying"),
                 Err(error) => tracing::warn!(error = %error, "could not archive a record; retrying"),
             }
-            if let Ok(Some(head)) = reading::proof(&*self.rows, &self.id).await {
-                return Err(head);
+            if let Ok(Some(proof)) = reading::proof(&*self.rows, &self.id).await {
+                return Err(proof);
             }
             tries += 1;
             self.runtime.sleep(backoff(tries)).await;

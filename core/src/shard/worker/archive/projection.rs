@@ -118,8 +118,9 @@ impl Worker {
             return;
         }
         let (rows, key) = (self.shared.rows.clone(), journal.key());
+        let writer = self.writes.begin(&journal.id);
         self.wait(async move {
-            let _permit = permit.await;
+            let _held = (writer, permit.await);
             // A lost write is repeated at the next change, by the next owner, or when the session goes
             // dormant or ends.
             match rows.write(Batch { mutations }).await {

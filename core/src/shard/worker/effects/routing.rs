@@ -59,7 +59,7 @@ impl Worker {
     }
 
     /// Withdraws the session's requests except those of `wanted`, where `None` is the conversation's own.
-    pub(super) fn withdraw_others(
+    pub(in crate::shard::worker) fn withdraw_others(
         &self,
         journal: &mut OpenJournal,
         session: SessionId,

@@ -112,6 +112,7 @@ impl Worker {
     pub(crate) fn on_earlier_day(&mut self, id: JournalId, result: Result<Opened, ReadError>) {
         match result {
             Ok(Opened::Record(id, proof, _)) => self.finish_archiving(id, &proof),
+            Ok(Opened::Erased(id, marker)) => self.unlist_erased(id, marker),
             // It is the current day.
             Ok(Opened::Journal(..)) => {}
             Err(_) => self.read_earlier_day(id, true),

@@ -87,6 +87,7 @@ impl Worker {
             Ok(Opened::Record(id, proof, remove)) => {
                 self.on_record_found(journals, id, proof, remove, waiting)
             }
+            Ok(Opened::Erased(id, marker)) => self.on_marker_found(journals, (id, marker), waiting),
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "could not read a journal; retrying");
                 journals.reload(key.clone(), waiting);
@@ -239,7 +240,7 @@ async fn read(rows: &dyn Rows, key: &Key, listed: Option<JournalId>) -> Result<O
             // Its list row was stored but its first event was not. Starting the day requires the previous
             // day's reservations.
             Opened::Journal(_, read, _) if reading::never_began(&read) => reading::day(rows, agent).await,
-            found @ (Opened::Journal(..) | Opened::Record(..)) => Ok(found),
+            found @ (Opened::Journal(..) | Opened::Record(..) | Opened::Erased(..)) => Ok(found),
         },
         (Key::Agent(agent), None) => reading::day(rows, agent).await,
     }

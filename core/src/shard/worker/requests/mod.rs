@@ -241,7 +241,10 @@ impl Worker {
     }
 
     fn decide_new(&mut self, journal: &mut OpenJournal, mut request: ActRequest, reply: Reply) {
-        if let Err(error) = self.has_space() {
+        // Erasure frees space, so it may use the reserve.
+        if let Err(error) = self.has_space()
+            && !(error == RequestError::Full && request.act == Act::StopForErasure)
+        {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
         let now = self.time_of(journal);

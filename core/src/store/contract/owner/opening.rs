@@ -1,11 +1,12 @@
 //! Rules 4 to 6: fences, then reads, and the record last; what they mean.
 
 use super::{Journal, Owner};
+use crate::store::erasure::Marker;
 use crate::store::journal::adopt::{Read, Verdict, adopt};
 use crate::store::journal::keys;
 use crate::store::journal::record::RecordHead;
 use crate::store::journal::window::Window;
-use crate::store::reading;
+use crate::store::reading::{self, Proof};
 use crate::store::rows::{FenceKey, ReadError, Table};
 use crate::types::{JournalId, Seq, Time};
 
@@ -18,6 +19,8 @@ pub enum Opened {
     Journal(Seq),
     /// The interaction is over.
     Over(RecordHead),
+    /// The journal is erased.
+    Erased(Marker),
     /// A later owner has been here.
     Deposed,
     /// The store has forgotten what was published.
@@ -71,14 +74,16 @@ impl Owner {
     ///
     /// # Errors
     /// When the store gives no answer.
-    pub async fn read_record(&self, id: &JournalId) -> Result<Option<RecordHead>, ReadError> {
+    pub async fn read_record(&self, id: &JournalId) -> Result<Option<Proof>, ReadError> {
         reading::proof(&*self.rows, id).await
     }
 
     /// Rule 6: what was read is the journal that this owner goes on from.
-    pub fn adopt(&mut self, id: &JournalId, read: Read, record: Option<RecordHead>) -> Opened {
-        if let Some(proof) = record {
-            return Opened::Over(proof);
+    pub fn adopt(&mut self, id: &JournalId, read: Read, record: Option<Proof>) -> Opened {
+        match record {
+            Some(Proof::Record(head)) => return Opened::Over(head),
+            Some(Proof::Erased(marker)) => return Opened::Erased(marker),
+            None => {}
         }
         let mut journal = Journal {
             adopted: None,

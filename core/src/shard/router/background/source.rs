@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::staff::Sender;
 use crate::agent::event::AgentEvent;
 use crate::center::Center;
 use crate::runtime::Runtime;
@@ -15,7 +14,8 @@ use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{RequestError, Wait};
 use crate::shard::config::former::Wanted;
 use crate::shard::config::{people, versions};
-use crate::shard::history::journals::{self, Decode, Unarchived};
+use crate::shard::history::journals::{self, Archived, Decode, Unarchived};
+use crate::shard::router::staff::Sender;
 use crate::shard::services::NodeServices;
 use crate::store::codec::{decode_agent_event, decode_event};
 use crate::store::journal::epoch_start::Chain;
@@ -26,9 +26,9 @@ use crate::types::{AgentId, JournalId, SessionId};
 const OWNER_PAUSES: [u64; 5] = [10, 40, 150, 500, 1_500];
 
 #[derive(Clone)]
-pub(super) struct NodeSource {
-    pub(super) services: Arc<NodeServices>,
-    pub(super) send: Sender,
+pub struct NodeSource {
+    pub services: Arc<NodeServices>,
+    pub send: Sender,
 }
 
 impl NodeSource {
@@ -37,14 +37,19 @@ impl NodeSource {
         let archived = |events| Journal { events, is_archived: true };
         // Archiving may overlap either read, so a failure or an absence counts only if the record confirms it.
         let first = match journals::archived(rows, &id, decode).await {
-            Ok(Some(events)) => return Ok(Some(archived(events))),
-            Ok(None) => self.read_open(&id, decode).await,
+            Ok(Archived::Events(events)) => return Ok(Some(archived(events))),
+            Ok(Archived::Erased) => return Ok(None),
+            Ok(Archived::Missing) => self.read_open(&id, decode).await,
             Err(error) => Err(error),
         };
         if matches!(first, Ok(Some(_))) {
             return first;
         }
-        journals::archived(rows, &id, decode).await?.map_or(first, |events| Ok(Some(archived(events))))
+        match journals::archived(rows, &id, decode).await? {
+            Archived::Events(events) => Ok(Some(archived(events))),
+            Archived::Erased => Ok(None),
+            Archived::Missing => first,
+        }
     }
 
     async fn read_open<E>(

@@ -1,0 +1,58 @@
+//! Ends a conversation in one decision, so that it can be erased. Nothing more leaves the conversation: the flow
+//! takes no further step, and pending deliveries are abandoned.
+
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{
+    Actor, CloseWhy, ConcludeWhy, ConsultEnd, EventKind, OfferEnd, StopWhy, TargetKind, TargetRemoval,
+};
+use crate::session::{Decision, DecisionContext, Phase, Refusal, Session, Work};
+use crate::types::{Audience, Time};
+
+impl Session {
+    /// Decides [`crate::session::input::Act::StopForErasure`]. A conversation that has stopped only loses the
+    /// webhooks that delay its archiving.
+    pub(in crate::session::decide) fn stop_for_erasure(
+        &self,
+        by: &Actor,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        if *by != Actor::System {
+            return Err(Refusal::NotAllowed);
+        }
+        if self.phase == Phase::Unborn {
+            return Err(Refusal::NoSession);
+        }
+        let (mut builder, is_stopped) =
+            (DecisionBuilder::new(self, rules, now), self.phase == Phase::Stopped);
+        for state in self.targets().filter(|state| !is_stopped || state.target.kind == TargetKind::Webhook) {
+            builder.remove_target(state.id, TargetRemoval::Requested);
+        }
+        if !is_stopped {
+            builder.end_everything();
+        }
+        Ok(builder.finish())
+    }
+}
+
+impl DecisionBuilder<'_> {
+    fn end_everything(&mut self) {
+        self.fail_pending_attachments();
+        if self.state.phase == Phase::Online {
+            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked });
+        }
+        self.withdraw(OfferEnd::Withdrawn);
+        let consults: Vec<_> = self.state.consults().iter().map(|consult| consult.seq).collect();
+        for consult in consults {
+            self.end_consult(&Actor::System, consult, ConsultEnd::Withdrawn);
+        }
+        let parties: Vec<_> = self.state.present.iter().map(|here| here.party.id).collect();
+        for party in parties {
+            self.end_stay(party);
+        }
+        if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
+            self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why: ConcludeWhy::Left });
+        }
+        self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::Done });
+    }
+}

@@ -1,0 +1,169 @@
+//! A node's [`Eraser`], which takes each operation to the journal's owner, the contact directory or every node.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::{Either, join, join_all, select};
+
+use crate::contact::{ContactErased, ContactErasure, ContactRequest};
+use crate::session::Head;
+use crate::session::Refusal;
+use crate::session::event::Actor;
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
+use crate::shard::api::contacts::{self, DirectoryError};
+use crate::shard::api::nodes::Method;
+use crate::shard::api::request::{Request, Response};
+use crate::shard::api::{Principal, RequestError, Wait};
+use crate::shard::router::OwnerSearch;
+use crate::shard::router::staff::Sender;
+use crate::shard::services::NodeServices;
+use crate::shard::wire::Answer;
+use crate::store::erasure::{Inventory, Marker, Stub};
+use crate::store::reading::{self, Proof};
+use crate::store::rows::{ReadError, Table};
+use crate::types::{ContactId, JournalId, MessageId, SessionId};
+
+/// The pauses, in milliseconds, while an owner archives or loads a journal.
+const OWNER_PAUSES: [u64; 12] = [2, 5, 10, 20, 50, 100, 200, 400, 800, 1_500, 3_000, 4_000];
+/// The longest wait for a node's search index.
+pub const PURGE_WAIT: Duration = Duration::from_secs(60);
+
+#[derive(Clone)]
+pub struct NodeEraser {
+    pub services: Arc<NodeServices>,
+    pub send: Sender,
+    /// `None` on a single node.
+    pub cluster: Option<OwnerSearch>,
+}
+
+impl NodeEraser {
+    async fn stop_and_archive(self, session: SessionId) -> Result<Stopped, RequestError> {
+        if let Some(over) = self.ending(session).await? {
+            return Ok(over);
+        }
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let ask = ActRequest {
+            by: Actor::System,
+            id: MessageId("stop".into()),
+            after: None,
+            act: Act::StopForErasure,
+        };
+        match (self.send)(Request::Change { who, session, ask }).await {
+            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::Erased)) => {}
+            Err(RequestError::Refused(Refusal::NoSession)) => return Ok(Stopped::Empty),
+            Err(RequestError::Quarantined) => return Ok(Stopped::Quarantined),
+            Err(error) => return Err(error),
+        }
+        for pause in OWNER_PAUSES {
+            self.services.runtime.sleep(Duration::from_millis(pause)).await;
+            if let Some(over) = self.ending(session).await? {
+                return Ok(over);
+            }
+        }
+        Err(RequestError::Unknown)
+    }
+
+    async fn ending(&self, session: SessionId) -> Result<Option<Stopped>, RequestError> {
+        let proof = reading::proof(&*self.services.rows, &JournalId::Session(session)).await;
+        Ok(proof.map_err(|_| RequestError::Unknown)?.map(|proof| match proof {
+            Proof::Record(_) => Stopped::Archived,
+            Proof::Erased(_) => Stopped::Erased,
+        }))
+    }
+
+    async fn erase_and_unlink(self, request: ErasureRequest) -> Result<Marker, RequestError> {
+        let mut pauses = OWNER_PAUSES.into_iter();
+        let marker = loop {
+            match ((self.send)(Request::Erase(Box::new(request.clone()))).await, pauses.next()) {
+                (Err(RequestError::Busy { .. }), Some(pause)) => {
+                    self.services.runtime.sleep(Duration::from_millis(pause)).await;
+                }
+                (response, _) => break response?.into_marker()?,
+            }
+        };
+        if let JournalId::Session(session) = request.journal {
+            match self.ask_directory(ContactRequest::Unlink(session)).await {
+                Ok(_) => {}
+                Err(DirectoryError::Request(error)) => return Err(error),
+                // The directory's node has not loaded level 3 yet.
+                Err(DirectoryError::Rejected(_)) => return Err(RequestError::Unknown),
+            }
+        }
+        Ok(marker)
+    }
+
+    async fn ask_directory(&self, request: ContactRequest) -> Result<ContactErased, DirectoryError> {
+        contacts::erased((self.send)(Request::Contact(Box::new(request))).await?.into_contact()?)
+    }
+
+    async fn purge_everywhere(self) -> SearchPurged {
+        let others = self.cluster.iter().flat_map(|cluster| {
+            cluster.owners.others().into_iter().map(|node| purge_node(cluster.clone(), node))
+        });
+        let others = join_all(others.collect::<Vec<_>>());
+        let (own, others) = join(self.purge_here(), others).await;
+        let mut result = SearchPurged::default();
+        for (node, is_purged) in others.into_iter().chain([own]) {
+            if is_purged { &mut result.purged } else { &mut result.pending }.push(node);
+        }
+        result.purged.sort();
+        result.pending.sort();
+        result
+    }
+
+    async fn purge_here(&self) -> (String, bool) {
+        let Some(ports) = self.services.erasure_ports.get() else { return ("this node".to_owned(), false) };
+        let finished = select(ports.index.purge(), self.services.runtime.sleep(PURGE_WAIT)).await;
+        (ports.node.clone(), matches!(finished, Either::Left(_)))
+    }
+}
+
+async fn purge_node(cluster: OwnerSearch, node: Arc<str>) -> (String, bool) {
+    let answer = cluster.peers.call(&node, Method::Call, Request::PurgeSearch.encode(), PURGE_WAIT).await;
+    let response = answer.ok().and_then(|answer| Answer::decode(&answer).ok()?.0.ok());
+    (node.to_string(), response == Some(Response::Yes))
+}
+
+impl Eraser for NodeEraser {
+    fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>> {
+        Box::pin(self.clone().stop_and_archive(session))
+    }
+
+    fn erase(&self, journal: JournalId) -> Wait<Result<Marker, RequestError>> {
+        Box::pin(self.clone().erase_and_unlink(ErasureRequest { journal, marker: None, stub: None }))
+    }
+
+    fn import_marker(
+        &self,
+        journal: JournalId,
+        marker: Marker,
+        stub: Option<Head>,
+    ) -> Wait<Result<Marker, RequestError>> {
+        let request = ErasureRequest { journal, marker: Some(marker), stub: stub.as_ref().map(Stub::of) };
+        Box::pin(self.clone().erase_and_unlink(request))
+    }
+
+    fn erase_contact(&self, request: ContactErasure) -> Wait<Result<ContactErased, DirectoryError>> {
+        let eraser = self.clone();
+        Box::pin(async move { eraser.ask_directory(ContactRequest::Erase(request)).await })
+    }
+
+    fn remnants(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>> {
+        let rows = self.services.rows.clone();
+        Box::pin(async move { Ok(Inventory::read(&*rows, &journal).await?.remnants()) })
+    }
+
+    fn has_contact_remnants(
+        &self,
+        contact: ContactId,
+        keep: Vec<SessionId>,
+    ) -> Wait<Result<bool, ReadError>> {
+        let reader = self.services.contacts();
+        Box::pin(async move { reader.has_remnants(contact, &keep).await })
+    }
+
+    fn purge_search(&self) -> Wait<SearchPurged> {
+        Box::pin(self.clone().purge_everywhere())
+    }
+}

@@ -1,0 +1,7 @@
+//! What a node's router offers to background work.
+
+mod eraser;
+mod source;
+
+pub(super) use eraser::{NodeEraser, PURGE_WAIT};
+pub(super) use source::NodeSource;

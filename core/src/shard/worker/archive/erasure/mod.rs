@@ -1,0 +1,164 @@
+//! The owner's part of an erasure (protocol rules E1 to E6). The conversation counts as loading until its marker
+//! is stored, so that nothing is created, imported or archived under its id in the meantime.
+
+mod serve;
+mod steps;
+mod writes;
+
+use self::steps::{Erasure, Prepared};
+pub(in crate::shard::worker) use self::writes::BackgroundWrites;
+use super::store;
+use crate::runtime::oneshot;
+use crate::session::{Refusal, Session};
+use crate::shard::api::RequestError;
+use crate::shard::api::messages::ErasureOrder;
+use crate::shard::worker::journal::{JournalState, Journals, OpenJournal, PendingInput, Stage};
+use crate::shard::worker::{BUSY, Completion, Key, Worker};
+use crate::store::changes;
+use crate::store::erasure::Marker;
+use crate::types::{JournalId, Seq};
+
+/// The most erasures that one worker runs at once.
+const ERASURES_MAX: usize = 32;
+
+type ErasureReply = oneshot::Sender<Result<Marker, RequestError>>;
+
+/// A completed phase of an erasure.
+pub(in crate::shard::worker) struct ErasureStep {
+    id: JournalId,
+    reply: ErasureReply,
+    phase: Phase,
+}
+
+enum Phase {
+    /// The marker is stored, or the erasure has not begun.
+    Marked(Result<Prepared, RequestError>),
+    Cleared(Result<Marker, RequestError>),
+}
+
+impl Worker {
+    /// Starts an erasure, unless the journal is in use.
+    pub(in crate::shard::worker) fn erase(&mut self, journals: &mut Journals, order: ErasureOrder) {
+        let ErasureOrder { request, reply } = order;
+        let id = request.journal.clone();
+        let is_quarantined = match self.reserve_for_erasure(journals, &id) {
+            Ok(is_quarantined) => is_quarantined,
+            Err(error) => return drop(reply.send(Err(error))),
+        };
+        self.erasing.insert(id.clone());
+        let erasure = Erasure { shared: self.shared.clone(), writes: self.writes.clone(), request };
+        self.wait(async move {
+            let phase = Phase::Marked(erasure.mark(is_quarantined).await);
+            Completion::Erasure(Box::new(ErasureStep { id, reply, phase }))
+        });
+    }
+
+    /// Makes a conversation's inputs wait, and returns whether it was quarantined. An agent's inputs need not
+    /// wait, because they go to a later day.
+    fn reserve_for_erasure(&mut self, journals: &mut Journals, id: &JournalId) -> Result<bool, RequestError> {
+        if self.center.level < changes::LEVEL {
+            return Err(Refusal::LevelTooLow { required: changes::LEVEL }.into());
+        }
+        if self.erasing.len() >= ERASURES_MAX || self.erasing.contains(id) {
+            return Err(BUSY);
+        }
+        let key = Key::of(id);
+        if let JournalId::Agent(..) = id {
+            let is_current = journals.get_open(&key).is_some_and(|journal| journal.id == *id);
+            return if is_current { Err(Refusal::SessionOpen.into()) } else { Ok(false) };
+        }
+        let waiting = match journals.get(&key) {
+            None => None,
+            Some(JournalState::Queued(_) | JournalState::Loading(_)) => return Err(BUSY),
+            Some(JournalState::Open(journal)) => Some(self.abandon(journal)?),
+        };
+        let is_quarantined = waiting.is_some();
+        self.unload(journals, &key);
+        journals.reload(key, waiting.unwrap_or_default());
+        Ok(is_quarantined)
+    }
+
+    /// Withdraws a quarantined conversation from everything that refers to it, and returns its waiting inputs.
+    /// Any other journal must first leave memory by itself.
+    fn abandon(&self, journal: &mut OpenJournal) -> Result<Vec<PendingInput>, RequestError> {
+        let is_quarantined = journal.gauge.is_quarantined();
+        let is_leaving = journal.stage != Stage::Active || !is_quarantined && journal.window.last() == Seq(0);
+        if !is_leaving && !is_quarantined {
+            return Err(Refusal::SessionOpen.into());
+        }
+        if is_leaving || !journal.flights.is_empty() || !journal.is_settled() || journal.searching {
+            return Err(BUSY);
+        }
+        if let JournalId::Session(session) = journal.id {
+            self.withdraw_others(journal, session, &[]);
+            self.shared.overviews.session((self.shard, self.epoch), &Session::new(session));
+        }
+        Self::end_streams(journal, false);
+        Ok(std::mem::take(&mut journal.held).into())
+    }
+
+    pub(in crate::shard::worker) fn on_erasure_step(&mut self, journals: &mut Journals, step: ErasureStep) {
+        let ErasureStep { id, reply, phase } = step;
+        if matches!((&phase, &id), (Phase::Marked(_), JournalId::Session(_))) {
+            self.reload_after_marker(journals, Key::of(&id));
+        }
+        let result = match phase {
+            Phase::Marked(Ok(prepared)) => {
+                return self.wait(async move {
+                    let phase = Phase::Cleared(prepared.clear().await);
+                    Completion::Erasure(Box::new(ErasureStep { id, reply, phase }))
+                });
+            }
+            Phase::Marked(Err(error)) => Err(error),
+            Phase::Cleared(result) => result,
+        };
+        self.erasing.remove(&id);
+        // The caller may have stopped waiting.
+        let _ = reply.send(result);
+    }
+
+    /// Loads the conversation even if no input waits: the active list or a wake-up may have named it while it
+    /// counted as loading.
+    fn reload_after_marker(&mut self, journals: &mut Journals, key: Key) {
+        if let Some(waiting) = journals.finish_loading(&key).filter(|_| self.stopping.is_none()) {
+            journals.queue(key.clone(), waiting);
+            self.load(journals, key, None, None);
+        }
+    }
+
+    /// The journal has a marker: rejects the waiting inputs, and takes it off the shard's lists.
+    pub(in crate::shard::worker) fn on_marker_found(
+        &mut self,
+        journals: &mut Journals,
+        (id, marker): (JournalId, Marker),
+        waiting: Vec<PendingInput>,
+    ) {
+        self.forget_wakeups(&id, None);
+        self.unlist_erased(id.clone(), marker);
+        for input in waiting {
+            match (&id, input) {
+                (JournalId::Session(session), PendingInput::Session(input)) => {
+                    self.serve_erased(*session, input);
+                }
+                // An agent's inputs go to a later day, which is found by name.
+                (_, input) => self.deliver(journals, Key::of(&id), input),
+            }
+        }
+    }
+
+    /// Deletes an erased journal's active-list rows. The marker is stored again first, because its writer may
+    /// have failed before it reached a quorum (rule 16).
+    pub(in crate::shard::worker) fn unlist_erased(&mut self, id: JournalId, marker: Marker) {
+        if self.listing.unended_rows(&id).is_empty() {
+            return;
+        }
+        let places = self.listing.begin_end(&id);
+        let unlists = self.unlists(&id, places);
+        let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
+        self.wait(async move {
+            store(&*rows, &*runtime, vec![marker.put(&id)]).await;
+            store(&*rows, &*runtime, unlists).await;
+            Completion::Archived(id)
+        });
+    }
+}

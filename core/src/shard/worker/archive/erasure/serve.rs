@@ -1,0 +1,66 @@
+//! Responds to the inputs of an erased conversation, from its stub.
+
+use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, Redirect, Reopened, SendHistory};
+use crate::session::input::Act;
+use crate::session::{Head, Refusal};
+use crate::shard::api::messages::ToSession;
+use crate::shard::api::{Principal, RequestError};
+use crate::shard::worker::journal::PendingInput;
+use crate::shard::worker::{Completion, Worker};
+use crate::store::erasure::Stub;
+use crate::types::SessionId;
+
+impl Worker {
+    pub(super) fn serve_erased(&mut self, session: SessionId, input: ToSession) {
+        let who = match &input {
+            ToSession::Act(who, ..) | ToSession::Query(who, _) => who.clone(),
+            ToSession::Agent(agent, message) => return self.deny_archived(agent, message),
+            ToSession::Detach(_) => return,
+        };
+        let reader = self.shared.contacts();
+        self.wait(async move {
+            // The head is the stub, or is about to be replaced by it.
+            let error = match reader.stored_head_and_link(session).await {
+                Ok((head, _)) => {
+                    rejection(&head.unwrap_or_else(|| Stub::default().head(session)), &who, &input).into()
+                }
+                Err(_) => RequestError::Unknown,
+            };
+            PendingInput::Session(input).reject(error);
+            Completion::Nothing
+        });
+    }
+}
+
+/// Only a caller who could have read the conversation learns that it was erased.
+fn rejection(head: &Head, who: &Principal, input: &ToSession) -> Refusal {
+    if let ToSession::Act(_, request, _) = input
+        && let (Act::ReceiveChannelEvent(event), Actor::System) = (&request.act, &who.by)
+    {
+        return channel_rejection(head, event);
+    }
+    let is_authorized = match who.by {
+        Actor::System => true,
+        Actor::Party(_) => head.channel.is_none(),
+        Actor::Staff(_) | Actor::Integration(_) => head.unit.is_empty() || who.units.contains(&head.unit),
+    };
+    if is_authorized { Refusal::Erased } else { Refusal::NoSession }
+}
+
+/// The conversation knows no message ids any more. A message that was sent before its end may be a redelivery,
+/// which would restore erased text, and is dropped. Any other one belongs to the next conversation.
+fn channel_rejection(head: &Head, event: &ChannelEvent) -> Refusal {
+    let is_message = event.kind.starts_conversation();
+    let is_lookup = matches!(event.kind, ChannelEventKind::LookUp);
+    if (is_message || is_lookup) && event.sent_at.is_some_and(|sent_at| sent_at <= head.last_at) {
+        return Refusal::Erased;
+    }
+    let redirect = if is_message || matches!(event.kind, ChannelEventKind::Probe) {
+        let reopened =
+            Reopened { thread: head.thread.unwrap_or(head.id), reopens: head.id, last_agent: None };
+        Redirect::Continue { reopened, history: SendHistory::default() }
+    } else {
+        Redirect::NotFound { previous: None, is_last: false }
+    };
+    Refusal::Redirect(Box::new(redirect))
+}

@@ -1,0 +1,153 @@
+//! The reads and writes of one erasure, outside the worker's loop. Every step is idempotent, and deletes only what
+//! no later step needs.
+
+use super::BackgroundWrites;
+use crate::session::{Head, Refusal};
+use crate::shard::api::RequestError;
+use crate::shard::api::background::SourceError;
+use crate::shard::api::background::erasure::ErasureRequest;
+use crate::shard::history::journals::{self, Unarchived};
+use crate::shard::history::records::{erase_attribute_rows, index_names, month};
+use crate::shard::history::{threads, workbins};
+use crate::shard::worker::WorkerServices;
+use crate::shard::worker::archive::store;
+use crate::store::changes::{self, Change, ChangeState, Subject};
+use crate::store::erasure::{Inventory, Marker, Stub};
+use crate::store::journal::record;
+use crate::store::reading;
+use crate::store::rows::{Mutation, ReadError};
+use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
+
+/// An erasure whose marker is not stored yet.
+pub(super) struct Erasure {
+    pub(super) shared: WorkerServices,
+    pub(super) writes: BackgroundWrites,
+    pub(super) request: ErasureRequest,
+}
+
+/// An erasure whose marker is stored.
+pub(super) struct Prepared {
+    erasure: Erasure,
+    marker: Marker,
+    inventory: Inventory,
+}
+
+fn unavailable(error: &ReadError) -> RequestError {
+    tracing::warn!(%error, "an erasure could not read the store");
+    RequestError::Unknown
+}
+
+impl Erasure {
+    /// Stores the marker, unless the journal may still get events.
+    pub(super) async fn mark(self, is_quarantined: bool) -> Result<Prepared, RequestError> {
+        let id = &self.request.journal;
+        self.writes.finished(id).await;
+        let inventory = self.inventory(is_quarantined).await.map_err(|error| unavailable(&error))?;
+        let inventory = inventory.ok_or(Refusal::SessionOpen)?;
+        let marker = inventory.marker.or(inventory.recorded).or(self.request.marker).unwrap_or_default();
+        self.store(vec![marker.put(id)]).await;
+        Ok(Prepared { erasure: self, marker, inventory })
+    }
+
+    /// What is stored; `None` if the journal may not be erased yet. The record is read last (rule 5).
+    async fn inventory(&self, is_quarantined: bool) -> Result<Option<Inventory>, ReadError> {
+        let (rows, id) = (&*self.shared.rows, &self.request.journal);
+        let is_empty = match journals::unarchived(rows, id).await {
+            Ok(Unarchived::Empty) => true,
+            Ok(Unarchived::Final(_) | Unarchived::Undecided) | Err(SourceError::Unreadable(_)) => false,
+            Err(SourceError::Unavailable(why)) => return Err(ReadError(why)),
+        };
+        let inventory = Inventory::read(rows, id).await?;
+        let is_erasable = match id {
+            _ if inventory.marker.is_some() => true,
+            JournalId::Session(_) => inventory.recorded.is_some() || is_empty || is_quarantined,
+            JournalId::Agent(agent, run) if inventory.recorded.is_some() => {
+                self.is_succeeded(agent, *run).await?
+            }
+            JournalId::Agent(..) => is_empty && self.request.marker.is_some(),
+        };
+        Ok(is_erasable.then_some(inventory))
+    }
+
+    /// Whether the agent's next day is over too. A new day starts from the record of the one before.
+    async fn is_succeeded(&self, agent: &AgentId, run: u32) -> Result<bool, ReadError> {
+        let next = JournalId::Agent(agent.clone(), run.saturating_add(1));
+        Ok(reading::proof(&*self.shared.rows, &next).await?.is_some())
+    }
+
+    async fn store(&self, mutations: Vec<Mutation>) {
+        store(&*self.shared.rows, &*self.shared.runtime, mutations).await;
+    }
+}
+
+impl Prepared {
+    /// Deletes everything but the marker and the stub. The stub and the change row go before the files, so that
+    /// an unavailable file store does not keep the conversation in lists and in search.
+    pub(super) async fn clear(self) -> Result<Marker, RequestError> {
+        let Erasure { shared, request, .. } = &self.erasure;
+        match request.journal {
+            JournalId::Session(session) => {
+                let unit = self.replace_head(session).await;
+                self.announce(unit).await;
+                self.delete_files(session).await?;
+            }
+            JournalId::Agent(..) => self.announce(String::new()).await,
+        }
+        for delete in self.inventory.deletes() {
+            self.erasure.store(vec![delete]).await;
+        }
+        shared.fence_checks.confirm().await;
+        Ok(self.marker)
+    }
+
+    /// Deletes the rows that only the head can name, stores the stub, and returns the conversation's unit.
+    async fn replace_head(&self, session: SessionId) -> String {
+        let heads = &self.inventory.heads;
+        let mut deletes = Vec::new();
+        for delete in heads.iter().flat_map(|head| self.index_deletes(head)) {
+            if !deletes.contains(&delete) {
+                deletes.push(delete);
+            }
+        }
+        self.erasure.store(deletes).await;
+        let imported = self.erasure.request.stub.clone();
+        let stub = heads.first().map(Stub::of).or_else(|| imported.clone()).unwrap_or_default();
+        let head = stub.clone().head(session);
+        let mut rows = vec![stub.put(session)];
+        if imported.is_some() {
+            // An export finds markers through these lists.
+            let (id, month) = (JournalId::Session(session), month(head.started));
+            let names = index_names(&head, None);
+            rows.extend(names.iter().map(|name| record::index(name, &month, head.started, &id, 1)));
+            rows.extend(threads::list_imported(&head));
+        }
+        self.erasure.store(rows).await;
+        head.unit
+    }
+
+    /// The deletes of the workbin row and of the index rows by contact attribute.
+    fn index_deletes(&self, head: &Head) -> Vec<Mutation> {
+        let entry = head.parking.as_ref().and_then(|parking| parking.entry());
+        let mut deletes = erase_attribute_rows(head, &self.erasure.shared.hasher);
+        deletes.extend(workbins::rows(head.id, entry.as_ref(), None));
+        deletes
+    }
+
+    async fn announce(&self, unit: String) {
+        let Erasure { shared, request, .. } = &self.erasure;
+        let (subject, seq) = (Subject::Journal(request.journal.clone()), Seq(self.marker.events));
+        let change = Change { at: Time(0), subject, seq, state: ChangeState::Erased, unit };
+        changes::announce(&*shared.rows, &*shared.runtime, change).await;
+    }
+
+    /// After a failure the events stay, because nothing else names the files.
+    async fn delete_files(&self, session: SessionId) -> Result<(), RequestError> {
+        for key in &self.inventory.files {
+            let deleter = self.erasure.shared.erasure_ports.get().ok_or(RequestError::Closing)?;
+            if !deleter.files.delete(session, *key).await {
+                return Err(RequestError::Unknown);
+            }
+        }
+        Ok(())
+    }
+}

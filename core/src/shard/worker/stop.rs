@@ -1,0 +1,53 @@
+//! Stops a worker before its shard is released (rule 13).
+
+use std::time::Duration;
+
+use super::journal::{Journals, OpenJournal};
+use super::{Completion, Worker};
+use crate::runtime::oneshot;
+use crate::shard::api::Delivery;
+use crate::types::JournalId;
+
+impl Worker {
+    /// Ends streams with "resume", accepts and opens nothing more, and lets in-flight writes finish.
+    /// Undecided requests get no response, and are retried at the next owner.
+    pub(super) fn begin_stop(
+        &mut self,
+        journals: &mut Journals,
+        done: oneshot::Sender<()>,
+        within: Duration,
+    ) {
+        self.stopping = Some(done);
+        let draining = self.begin_draining(journals);
+        let late = self.shared.runtime.sleep(within.saturating_add(draining));
+        self.wait(async move {
+            late.await;
+            Completion::StopNow
+        });
+        self.inbox.close();
+        self.recovering.clear();
+        self.to_open.clear();
+        journals.cancel_loading();
+        Self::disconnect_followers(journals);
+        journals.all_open().for_each(|journal| journal.held.clear());
+    }
+
+    /// Tells all followers to resume, which they do at the next owner.
+    pub(super) fn disconnect_followers(journals: &mut Journals) {
+        for journal in journals.all_open() {
+            for follower in journal.followers.drain(..) {
+                follower.to.put(match journal.id {
+                    JournalId::Session(session) => Delivery::Ended { session, resume: true },
+                    JournalId::Agent(..) => Delivery::AgentEnded,
+                });
+            }
+        }
+    }
+
+    pub(super) fn is_stopped(&self, journals: &mut Journals) -> bool {
+        let is_done = |journal: &mut OpenJournal| {
+            journal.is_settled() && !(self.is_draining && journal.deliveries.has_unrecorded_request())
+        };
+        self.stopping.is_some() && (self.stop_now || journals.all_open().all(is_done))
+    }
+}

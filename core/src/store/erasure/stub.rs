@@ -1,0 +1,92 @@
+//! What remains of an erased conversation's head.
+
+use std::collections::BTreeMap;
+
+use super::ERASED;
+use crate::codec::Row;
+use crate::session::{Head, RecordState};
+use crate::store::codec::encode_head;
+use crate::store::journal::record::put_head;
+use crate::store::rows::Mutation;
+use crate::types::{JournalId, Seq, SessionId, Time};
+
+/// The fields of a head that an erasure keeps. None of them describes the customer. The default is the stub of
+/// a conversation of which nothing was stored.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct Stub {
+    #[peer(1)]
+    seq: Seq,
+    #[peer(2)]
+    service: String,
+    #[peer(3)]
+    unit: String,
+    #[peer(4)]
+    config: u64,
+    #[peer(5)]
+    started: Time,
+    #[peer(6)]
+    ended: Time,
+    #[peer(7)]
+    last_at: Time,
+    #[peer(8)]
+    thread: Option<SessionId>,
+    #[peer(9)]
+    channel: Option<String>,
+}
+
+impl Stub {
+    /// The stub of a head, which may itself be a stub.
+    #[must_use]
+    pub fn of(head: &Head) -> Self {
+        Self {
+            seq: head.seq,
+            service: head.service.clone(),
+            unit: head.unit.clone(),
+            config: head.config,
+            started: head.started,
+            ended: head.ended.unwrap_or(head.last_at),
+            last_at: head.last_at,
+            thread: head.thread,
+            channel: head.channel.clone(),
+        }
+    }
+
+    /// The stub as it is stored and read.
+    #[must_use]
+    pub fn head(self, id: SessionId) -> Head {
+        let Self { seq, service, unit, config, started, ended, last_at, thread, channel } = self;
+        Head {
+            id,
+            seq,
+            state: RecordState::Closed,
+            service,
+            unit,
+            config,
+            contact: BTreeMap::new(),
+            identity: None,
+            agents: Vec::new(),
+            started,
+            ended: Some(ended),
+            last_at,
+            disposition: None,
+            messages: 0,
+            queue: None,
+            last_agent: None,
+            contact_id: None,
+            contact_verified: false,
+            thread,
+            parking: None,
+            tags: Vec::new(),
+            missed_deadlines: 0,
+            channel,
+            undelivered: Vec::new(),
+            erased: true,
+        }
+    }
+
+    /// The row, which replaces the conversation's head for good.
+    #[must_use]
+    pub fn put(self, id: SessionId) -> Mutation {
+        put_head(&JournalId::Session(id), encode_head(&self.head(id)), ERASED)
+    }
+}
