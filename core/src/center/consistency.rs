@@ -59,7 +59,19 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
              messaging.public_url (the chart's publicUrl)",
         )
     });
-    channels.chain(url).collect()
+    channels.chain(url).chain(warn_of_kept_contacts(center, findings)).collect()
+}
+
+fn warn_of_kept_contacts(center: &Center, findings: &Findings) -> Option<Problem> {
+    if center.privacy.as_ref().is_some_and(|privacy| privacy.contacts_keep.is_some()) {
+        return None;
+    }
+    let expires = |name: &String| center.services.get(name).is_some_and(|service| service.keep.is_some());
+    let (_, at) = findings.references.tables("service").find(|(name, _)| expires(name))?;
+    Some(SourceLocation { key: format!("{}.keep", at.key), ..at.clone() }.problem(
+        "deletes conversations, but their customers' contact profiles are kept forever; set `contacts_keep` \
+         in [privacy]",
+    ))
 }
 
 fn check_step_templates(center: &Center, findings: &Findings) -> Vec<Problem> {

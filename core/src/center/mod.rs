@@ -11,6 +11,7 @@
 //! | `lookup`, `consistency`, `secrets` | Queries and rules that span sections; resolves secret references |
 //! | `parse`, `export`, `diff` | Text to configuration and back; differences |
 //! | `level`, `catalog` | Which releases can read a configuration; the description of all keys |
+//! | `version` | The row of a stored version: author, time and the hash of its text |
 
 mod catalog;
 mod consistency;
@@ -26,13 +27,14 @@ pub mod templates;
 #[cfg(test)]
 mod tests;
 mod values;
+pub mod version;
 
 pub use catalog::keys;
 pub use diff::{Change, Difference, diff};
 pub use export::{export, with_current_header};
 pub use lookup::meant;
 pub use parse::{Parsed, Source, parse, read};
-pub use reader::{KeyInfo, Origin, Problem, Shape, TableInfo, VariantInfo};
+pub use reader::{KeyInfo, Origin, Problem, Shape, TableInfo, VariantInfo, built_in, quoted};
 pub use sections::contacts::{Contacts, IdentifyBy};
 pub use sections::crm_link::CrmLink;
 pub use sections::integrations::gms::{Gms, Repeats, Upstream};

@@ -92,16 +92,24 @@ fn later_key(center: &Center) -> Option<String> {
 /// The text to store for a configuration that was applied as `text`, at a level that all nodes understand.
 #[must_use]
 pub fn stored(text: &str, center: &Center, level: u32) -> String {
-    if level > 1 { format!("{HEAD}{level}\n{text}") } else { level1_compat::stored(text, center) }
+    if level > 1 { line(level) + text } else { level1_compat::stored(text, center) }
 }
 
 /// The text as it was applied, and its level. A text of a level that this release does not understand is
 /// returned unchanged, and then fails to parse.
 #[must_use]
 pub fn applied(stored: &str) -> (String, u32) {
-    let head = stored.strip_prefix(HEAD).and_then(|rest| rest.split_once('\n'));
-    match head.and_then(|(level, text)| Some((level.parse().ok()?, text))) {
-        Some((level, text)) if (2..=NEWEST).contains(&level) => (text.to_owned(), level),
-        _ => (level1_compat::applied(stored), 1),
-    }
+    split(stored)
+        .map_or_else(|| (level1_compat::applied(stored), 1), |(text, level)| (text.to_owned(), level))
+}
+
+/// The level line.
+pub(super) fn line(level: u32) -> String {
+    format!("{HEAD}{level}\n")
+}
+
+/// What follows the level line, and the level, if this release understands it.
+pub(super) fn split(stored: &str) -> Option<(&str, u32)> {
+    let (level, rest) = stored.strip_prefix(HEAD)?.split_once('\n')?;
+    Some((rest, level.parse().ok().filter(|level| (2..=NEWEST).contains(level))?))
 }

@@ -51,7 +51,7 @@ pub use input::{File, Input};
 pub use key::{Key, Section};
 pub use level2::is_level_2_key;
 pub use problem::{Origin, Problem, SourceLocation};
-pub use references::Requirement;
+pub use references::{Requirement, built_in};
 pub use shape::{KeyInfo, Shape, TableInfo, VariantInfo};
 pub use table::Table;
 pub use written::{Keys, Toml, Written, quoted, string};

@@ -81,6 +81,6 @@ impl References {
 }
 
 /// The names that exist without a table.
-fn built_in(section: &str) -> impl Iterator<Item = &'static str> + use<> {
+pub fn built_in(section: &str) -> impl Iterator<Item = &'static str> + use<> {
     (section == "mask").then(masking::known_names).into_iter().flatten()
 }

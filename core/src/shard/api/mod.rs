@@ -25,6 +25,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use futures_util::future::join;
 
 use crate::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
+use crate::center::version::{Provenance, VersionInfo};
 use crate::center::{Center, FilesSent, Person, StaffRole};
 use crate::codec::{Redacted, Row};
 use crate::contact::{ChangeRequest, ContactRequest, Written};
@@ -426,7 +427,18 @@ pub trait StaffRouter:
     }
 
     /// Checks and stores a new version of the configuration; `base` is the version it was made from.
-    fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
+    fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>>;
+
+    /// The same without an author.
+    fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
+        self.apply_center_as(base, text, Provenance::default())
+    }
+
+    /// The errors that applying a valid configuration would meet on this node.
+    fn check_center(&self, center: Center) -> Wait<Vec<String>>;
+
+    /// Up to `limit` configuration versions below `below`, newest first.
+    fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>>;
 
     /// The text of a configuration version; `None` selects the active one.
     fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>>;

@@ -25,6 +25,8 @@ pub struct Centers {
     writing: Mutex<()>,
     /// Held while an earlier version is read, so that each is parsed once.
     pub(super) reading_former: futures_util::lock::Mutex<()>,
+    /// Held while a newer version is parsed and activated.
+    pub(super) activating: futures_util::lock::Mutex<()>,
     /// Versions that background consumers asked for, the latest first; `None` if unreadable.
     pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,
     secret_directory: SecretDirectory,
@@ -135,6 +137,7 @@ impl Centers {
             known: ArcSwap::default(),
             writing: Mutex::default(),
             reading_former: futures_util::lock::Mutex::default(),
+            activating: futures_util::lock::Mutex::default(),
             cached_versions: futures_util::lock::Mutex::default(),
             secret_directory,
             responses: ArcSwap::default(),

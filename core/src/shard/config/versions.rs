@@ -1,10 +1,11 @@
-//! Versioned configuration in the store: one row per version, numbered by whoever applies first. Never decides what a
-//! version means; the node that applies parses it before it is stored.
+//! Configuration versions in the store: one row per version, committed by compare-and-set. Below level 3 the
+//! row holds the text. From level 3 on it is a [`VersionRow`], and the text has a partition of its own.
 
 use std::sync::Arc;
 
 use bytes::Bytes;
 
+use crate::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
 use crate::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
 use crate::limits;
 use crate::runtime::Runtime;
@@ -21,19 +22,39 @@ use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 const KIND: &[u8] = b"center";
 /// Earlier versions that stay parsed for background consumers.
 const CACHED_VERSIONS: usize = 16;
+/// The prefix of a text's partition, which its hash follows.
+const TEXT_KIND: &str = "center-text";
+/// The first level at which a version's text is stored apart from its row.
+const SPLIT_LEVEL: u32 = 3;
+/// The longest text that is parsed on an async thread, in bytes. It takes a few milliseconds.
+const INLINE_PARSE_BYTES: usize = 64 * 1024;
+
+/// The text of a version as it was applied.
+struct StoredText {
+    version: u64,
+    level: u32,
+    text: String,
+}
 
 /// Activates the versions above the active one. A node that has none reads only the newest, so that its
 /// startup time does not depend on the number of versions.
 ///
 /// # Errors
 /// When the store does not respond, or holds a version that this release cannot read.
-pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<u64, ReadError> {
+pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers) -> Result<u64, ReadError> {
     let newer = match centers.current().version {
         0 => last(rows, 1, None).await?.into_iter().collect(),
         active => reading::partition(rows, Table::Config, Bytes::from_static(KIND), key(active + 1)).await?,
     };
     for row in newer {
-        let Parsed { mut center, warnings, .. } = decode(&row)?;
+        let stored = stored_text(rows, &row).await??;
+        // Callers that found the same version wait for the first, and do not parse it again.
+        let _turn = centers.activating.lock().await;
+        if stored.version <= centers.current().version {
+            continue;
+        }
+        let parsed = parse_beside(runtime, stored.text.len(), move || decode(&stored)).await;
+        let Parsed { mut center, warnings, .. } = parsed.ok_or_else(stopping)??;
         let (version, files) = (center.version, center.secret_files());
         let files = centers.secret_directory().read(&files).await;
         if centers.add(center, files) {
@@ -66,8 +87,8 @@ pub async fn load_former(
             continue;
         };
         let version = number(&row.clustering);
-        let parsed = off_thread(runtime, move || decode(&row)).await;
-        let parsed = parsed.ok_or_else(|| ReadError("the node is stopping".to_owned()))?;
+        let stored = stored_text(rows, &row).await?;
+        let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping)?;
         if let Err(error) = &parsed {
             tracing::warn!(version, %error, "an earlier configuration version cannot be read and is skipped");
         }
@@ -92,8 +113,8 @@ pub async fn version(
         Some((_, center)) => center,
         None => {
             let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
-            let parsed = off_thread(runtime, move || decode(&row)).await;
-            let parsed = parsed.ok_or_else(|| ReadError("the node is stopping".to_owned()))?;
+            let stored = stored_text(rows, &row).await?;
+            let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping)?;
             if let Err(error) = &parsed {
                 tracing::warn!(version, %error, "an earlier configuration version cannot be read and is skipped");
             }
@@ -105,9 +126,27 @@ pub async fn version(
     Ok(center)
 }
 
+/// Up to `limit` versions below `below`, newest first. The store may return fewer than exist.
+///
+/// # Errors
+/// When the store does not respond.
+pub async fn history(rows: &dyn Rows, below: u64, limit: usize) -> Result<Vec<VersionInfo>, ReadError> {
+    if below <= 1 {
+        return Ok(Vec::new());
+    }
+    let slice = Slice { limit, bytes: limits::STORE_PAGE_BYTES, ..newest(1, Some(below)) };
+    let info =
+        |row: &Row| VersionInfo { version: number(&row.clustering), row: VersionRow::read(&row.value) };
+    Ok(rows.read(slice).await?.rows.iter().map(info).collect())
+}
+
 /// The highest stored version from `from` to below `to`.
 async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
-    let slice = Slice {
+    Ok(rows.read(newest(from, to)).await?.rows.pop())
+}
+
+fn newest(from: u64, to: Option<u64>) -> Slice {
+    Slice {
         table: Table::Config,
         partition: Bytes::from_static(KIND),
         from: key(from),
@@ -115,15 +154,43 @@ async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>
         limit: 1,
         bytes: usize::MAX,
         reverse: true,
-    };
-    Ok(rows.read(slice).await?.rows.pop())
+    }
 }
 
-fn decode(row: &Row) -> Result<Parsed, ReadError> {
+/// The outer error is the store's, and a retry may succeed. The inner one means that the version is damaged.
+async fn stored_text(rows: &dyn Rows, row: &Row) -> Result<Result<StoredText, ReadError>, ReadError> {
     let version = number(&row.clustering);
-    let text = std::str::from_utf8(&row.value).map_err(|e| ReadError(e.to_string()))?;
-    let (text, level) = level::applied(text);
-    let mut parsed = read(&text, Origin::Stored)
+    let damaged = |why: &str| ReadError(format!("configuration {version}: {why}"));
+    let utf8 = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).map_err(|error| damaged(&error.to_string()));
+    let Some(VersionRow { level, text_hash, .. }) = VersionRow::read(&row.value) else {
+        let applied = utf8(&row.value).map(|stored| level::applied(&stored));
+        return Ok(applied.map(|(text, level)| StoredText { version, level, text }));
+    };
+    let slice = Slice { partition: text_partition(&text_hash), from: Bytes::new(), ..newest(0, None) };
+    let found = rows.read(slice).await?.rows.pop();
+    let found = found.ok_or_else(|| damaged("its text is missing; restore the whole table `config`"));
+    Ok(found.and_then(|found| utf8(&found.value)).map(|text| StoredText { version, level, text }))
+}
+
+fn text_partition(hash: &str) -> Bytes {
+    format!("{TEXT_KIND}{hash}").into()
+}
+
+/// Parses a text of this size, on another thread if it is long. `None` if the node is stopping.
+async fn parse_beside<T: Send + 'static>(
+    runtime: &dyn Runtime,
+    bytes: usize,
+    parse: impl FnOnce() -> T + Send + 'static,
+) -> Option<T> {
+    if bytes <= INLINE_PARSE_BYTES { Some(parse()) } else { off_thread(runtime, parse).await }
+}
+
+fn stopping() -> ReadError {
+    ReadError("the node is stopping".to_owned())
+}
+
+fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<Parsed, ReadError> {
+    let mut parsed = read(text, Origin::Stored)
         .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
     (parsed.center.version, parsed.center.level) = (version, level);
     if level < 3 {
@@ -132,43 +199,62 @@ fn decode(row: &Row) -> Result<Parsed, ReadError> {
     Ok(parsed)
 }
 
-/// Stores a new version made from `base`, if nobody was faster.
+/// Stores a new version that is based on `base`, unless another one was stored first.
 ///
 /// # Errors
-/// When it does not hold together, when another version is in force, or when the store gives no certain answer.
+/// When it is invalid, when another version is active, or when the outcome is unknown.
 pub async fn apply(
-    rows: &dyn Rows,
+    (rows, runtime): (&dyn Rows, &dyn Runtime),
     (centers, levels): (&Centers, &Levels),
-    (base, text): (u64, String),
+    (base, text, provenance): (u64, String, Provenance),
 ) -> Result<u64, ApplyError> {
-    let parsed = read(&text, Origin::New).map_err(ApplyError::Invalid)?;
-    let (new, text) = (&parsed.center, parsed.texts.concat());
-    load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
-    let current = centers.current().version;
+    let parsed = parse_beside(runtime, text.len(), move || {
+        read(&text, Origin::New)
+            .map(|parsed| (level::required(&parsed), parsed.texts.concat(), parsed.center))
+    });
+    let parsed = parsed.await;
+    let (required, text, new) = parsed.ok_or(RequestError::Closing)?.map_err(ApplyError::Invalid)?;
+    let reload = || async { load((rows, runtime), centers).await.map_err(|_| RequestError::Unknown) };
+    let current = reload().await?;
     if base != current {
         return Err(ApplyError::Conflict { current });
     }
-    if has_admin(&centers.current()) && !has_admin(new) {
-        let why = "at least one agent, key or group must keep the admin role, which is required to apply a configuration";
-        return Err(ApplyError::Invalid(vec![why.to_owned()]));
+    let errors = check(centers, new.clone()).await;
+    if !errors.is_empty() {
+        return Err(ApplyError::Invalid(errors));
     }
-    check_secrets(centers, new.clone()).await?;
-    let level = level_for(&centers.current(), level::required(&parsed), levels).await?;
-    let (at, text) = ((Bytes::from_static(KIND), key(base + 1)), level::stored(&text, new, level));
-    let won = rows.compare_and_set(Table::Config, at, None, Bytes::from(text.clone())).await;
-    match won {
-        Ok(Swap::Won) => {}
-        // The same text under this number is our own earlier try, or as good.
-        Ok(Swap::Lost(Some(found))) if found == text.as_bytes() => {}
-        Ok(Swap::Lost(_)) => {
-            load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
-            return Err(ApplyError::Conflict { current: centers.current().version });
-        }
-        Err(WriteError::Unknown(_)) => return Err(RequestError::Unknown.into()),
-        Err(WriteError::Refused(_)) => return Err(RequestError::Full.into()),
+    let level = level_for(&centers.current(), required, levels).await?;
+    let is_ours = if level < SPLIT_LEVEL {
+        let stored = level::stored(&text, &new, level);
+        // The same text under this number is our own earlier attempt, or equivalent to it.
+        commit(rows, base + 1, stored.clone()).await?.is_none_or(|found| found == stored.as_bytes())
+    } else {
+        let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
+        // If the row exists, it holds the same text.
+        insert(rows, (text_partition(&row.text_hash), Bytes::new()), text).await?;
+        let is_same = |found: VersionRow| {
+            found.text_hash == row.text_hash && found.provenance.request == row.provenance.request
+        };
+        commit(rows, base + 1, row.write())
+            .await?
+            .is_none_or(|found| VersionRow::read(&found).is_some_and(is_same))
+    };
+    let current = reload().await?;
+    if is_ours { Ok(base + 1) } else { Err(ApplyError::Conflict { current }) }
+}
+
+async fn commit(rows: &dyn Rows, version: u64, row: String) -> Result<Option<Bytes>, RequestError> {
+    insert(rows, (Bytes::from_static(KIND), key(version)), row).await
+}
+
+/// Stores a row unless it exists, and then returns the existing value.
+async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: String) -> Result<Option<Bytes>, RequestError> {
+    match rows.compare_and_set(Table::Config, at, None, value.into()).await {
+        Ok(Swap::Won) => Ok(None),
+        Ok(Swap::Lost(Some(found))) => Ok(Some(found)),
+        Ok(Swap::Lost(None)) | Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
+        Err(WriteError::Refused(_)) => Err(RequestError::Full),
     }
-    load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
-    Ok(base + 1)
 }
 
 /// The level that a new version is stored at: the one it requires and no higher, so that an upgrade can be rolled
@@ -203,19 +289,20 @@ async fn level_for(
 /// # Errors
 /// When the store gives no answer.
 pub async fn text(rows: &dyn Rows, version: u64) -> Result<Option<String>, ReadError> {
-    let row = last(rows, version, version.checked_add(1)).await?;
-    Ok(row.map(|row| level::applied(&String::from_utf8_lossy(&row.value)).0))
+    let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
+    Ok(Some(stored_text(rows, &row).await??.text))
 }
 
-/// Rejects a configuration with a reference that this node cannot resolve.
-async fn check_secrets(centers: &Centers, mut center: Center) -> Result<(), ApplyError> {
+/// Why a valid configuration cannot follow the active one: it removes the last admin, or has references that
+/// this node cannot resolve. An error about one key starts with that key and a colon.
+pub async fn check(centers: &Centers, mut center: Center) -> Vec<String> {
+    if has_admin(&centers.current()) && !has_admin(&center) {
+        let why = "at least one agent, key or group must keep the admin role, which is required to apply a configuration";
+        return vec![why.to_owned()];
+    }
     let files = centers.secret_directory().read(&center.secret_files()).await;
     let errors = center.resolve_secrets(&files);
-    if errors.is_empty() {
-        return Ok(());
-    }
-    let errors = errors.iter().take(limits::PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}"));
-    Err(ApplyError::Invalid(errors.collect()))
+    errors.iter().take(limits::PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}")).collect()
 }
 
 /// Whether somebody may change the configuration.

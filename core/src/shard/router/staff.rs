@@ -6,7 +6,8 @@ use std::sync::Arc;
 use super::OwnerSearch;
 use super::background::{NodeEraser, NodeSource};
 use crate::agent::event::AgentEvent;
-use crate::center::Person;
+use crate::center::version::{Provenance, VersionInfo};
+use crate::center::{Center, Person};
 use crate::runtime::watch;
 use crate::shard::api::background::erasure::{Eraser, ErasurePorts};
 use crate::shard::api::background::{Background, JournalSource, MaintenanceJob};
@@ -18,6 +19,7 @@ use crate::shard::api::{
     ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
     StaffRouter, Wait,
 };
+use crate::shard::config::versions;
 use crate::shard::history::{agent_days, threads, workbins};
 use crate::shard::services::NodeServices;
 use crate::store::contacts::ContactReader;
@@ -79,8 +81,20 @@ impl<R: NodeRouter> StaffRouter for R {
         self.services().contacts()
     }
 
-    fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
-        self.services().apply_center(base, text)
+    fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>> {
+        self.services().apply_center(base, text, by)
+    }
+
+    fn check_center(&self, center: Center) -> Wait<Vec<String>> {
+        let centers = self.services().centers.clone();
+        Box::pin(async move { versions::check(&centers, center).await })
+    }
+
+    fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>> {
+        let rows = self.services().rows.clone();
+        Box::pin(
+            async move { versions::history(&*rows, below, limit).await.map_err(|_| RequestError::Unknown) },
+        )
     }
 
     fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {

@@ -7,6 +7,7 @@ pub mod recovery;
 use std::sync::{Arc, OnceLock};
 
 use crate::center::Person;
+use crate::center::version::Provenance;
 use crate::runtime::{Runtime, watch};
 use crate::session::Refusal;
 use crate::shard::api::access::Access;
@@ -98,9 +99,12 @@ impl NodeServices {
     }
 
     /// A new version of the configuration.
-    pub fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
+    pub fn apply_center(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>> {
         let (rows, centers, levels) = (self.rows.clone(), self.centers.clone(), self.levels.clone());
-        Box::pin(async move { versions::apply(&*rows, (&centers, &levels), (base, text)).await })
+        let runtime = self.runtime.clone();
+        Box::pin(
+            async move { versions::apply((&*rows, &*runtime), (&centers, &levels), (base, text, by)).await },
+        )
     }
 
     /// Reads earlier versions of the configuration until one has what is wanted.
@@ -133,10 +137,10 @@ impl NodeServices {
 
     /// Reads what was applied, or who signed in, on other nodes just now.
     pub fn look_for_center(&self) -> Wait<()> {
-        let (rows, centers) = (self.rows.clone(), self.centers.clone());
+        let (rows, runtime, centers) = (self.rows.clone(), self.runtime.clone(), self.centers.clone());
         Box::pin(async move {
             // What is known stays in force.
-            let _ = versions::load(&*rows, &centers).await;
+            let _ = versions::load((&*rows, &*runtime), &centers).await;
             let _ = responses::load(&*rows, &centers).await;
         })
     }

@@ -153,7 +153,7 @@ async fn keep_board(services: NodeServices, search: OwnerSearch) {
 async fn keep_center(services: NodeServices) {
     loop {
         services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
-        if let Err(error) = versions::load(&*services.rows, &services.centers).await {
+        if let Err(error) = versions::load((&*services.rows, &*services.runtime), &services.centers).await {
             tracing::debug!(%error, "could not read the configuration; keeping the active version");
         }
         services.access.note_people(services.centers.accounts_revision());

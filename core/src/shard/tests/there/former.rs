@@ -58,7 +58,9 @@ fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
         let store = open_at(Box::new(disk.clone()), options).unwrap();
         let (centers, levels) = (Centers::new(SecretDirectory::default()), Levels::single(clock.runtime()));
         let text = center().replace("[agent.ann]", "[agent.anna]");
-        versions::apply(&*store, (&centers, &levels), (1, text)).await.unwrap();
+        versions::apply((&*store, &*clock.runtime()), (&centers, &levels), (1, text, Default::default()))
+            .await
+            .unwrap();
 
         let node = Node::on(store, &clock).await.unwrap();
         let transferred =
