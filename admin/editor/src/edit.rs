@@ -1,0 +1,303 @@
+//! Applies edits to the values of a version, and then to its text.
+
+use std::collections::BTreeMap;
+
+use holdfast_core::center::quoted;
+use holdfast_core::limits::PROBLEMS_MAX;
+use holdfast_core::text::normalize::hint;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+
+use crate::changes::Delta;
+use crate::document::Document;
+use crate::outline::Outline;
+use crate::redact::{redact_comments, restore, splice};
+use crate::schema::{Node, SectionKind, entry_path, sections};
+use crate::snapshot::Snapshot;
+use crate::values::{self, read_key};
+
+/// The deepest nesting of a key and of a value. No key of the schema comes near it.
+const DEPTH_MAX: usize = 12;
+/// The longest list in a value. Comparing two lists takes quadratic time.
+const LIST_MAX: usize = 2_000;
+const NOT_STORED: &str =
+    "contains the placeholder `(hidden)`, which matches no stored value; type the whole value";
+
+/// A change of one entry. It has no `Debug`, because its values may be secrets.
+#[derive(Clone, Default, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = ConfigEdit)]
+pub struct Edit {
+    /// Such as `queue`.
+    pub section: String,
+    /// Empty for a single table, such as `mail`.
+    #[serde(default)]
+    pub name: String,
+    /// Adds a named entry, which must not exist. Otherwise it must exist.
+    #[serde(default)]
+    pub create: bool,
+    /// New values by TOML key, such as `timers.leave_after`.
+    #[serde(default)]
+    #[schema(value_type = BTreeMap<String, Value>)]
+    pub set: Map<String, Value>,
+    /// TOML keys that return to their defaults.
+    #[serde(default)]
+    pub unset: Vec<String>,
+    /// Removes the entry.
+    #[serde(default)]
+    pub delete: bool,
+    /// All steps of a flow.
+    pub toml: Option<String>,
+    /// An agent's new password, which the server hashes into `password_hash`.
+    #[serde(skip_serializing)]
+    pub password: Option<String>,
+}
+
+/// An error or a warning.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ConfigFinding)]
+pub struct Finding {
+    /// The full key, such as `queue.shop.limit`; empty if it concerns the whole configuration.
+    pub path: String,
+    pub message: String,
+    /// The index of the edit whose entry it concerns.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub edit: Option<usize>,
+    /// The key below that entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub key: Option<String>,
+    /// The line in that edit's `toml`, from 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub line: Option<usize>,
+}
+
+impl Finding {
+    pub(crate) fn new(message: impl Into<String>) -> Self {
+        Self { message: message.into(), ..Self::default() }
+    }
+
+    fn at(key: &str, message: &str) -> Self {
+        Self { key: Some(key.to_owned()), ..Self::new(message) }
+    }
+}
+
+impl Edit {
+    pub(crate) fn path(&self) -> Vec<String> {
+        entry_path(&self.section, &self.name)
+    }
+
+    /// Whether applying it after another admin's change of the same entry would undo that change.
+    pub(crate) fn collides_with(&self, delta: &Delta<'_>) -> bool {
+        let overlaps = |key: &str, value: Option<&Value>| {
+            read_key(key).is_some_and(|key| {
+                let agrees = key == delta.key && value == delta.to;
+                !agrees && (key.starts_with(&delta.key) || delta.key.starts_with(&key))
+            })
+        };
+        self.delete
+            || delta.key.is_empty() && !(self.name.is_empty() && delta.from.is_none())
+            || self.password.is_some() && delta.key == ["password_hash"]
+            || self.set.iter().any(|(key, value)| overlaps(key, Some(value)))
+            || self.unset.iter().any(|key| overlaps(key, None))
+    }
+
+    fn check(&self, exists: bool) -> Result<(), String> {
+        let Some(kind) = SectionKind::of(&self.section) else {
+            return Err(format!(
+                "there is no such section{}",
+                hint(&self.section, sections().map(|(name, _)| name))
+            ));
+        };
+        let has_keys = !self.set.is_empty() || !self.unset.is_empty();
+        let (is_single, is_flow) = (kind == SectionKind::Single, kind == SectionKind::Flows);
+        let rules = [
+            (is_single && !self.name.is_empty(), "is a single table, which has no `name`"),
+            (!is_single && self.name.is_empty(), "requires a `name`"),
+            (
+                self.delete && (self.create || has_keys || self.toml.is_some()),
+                "`delete` cannot be combined with other changes",
+            ),
+            (self.password.is_some(), "only an agent has a `password`"),
+            (!is_flow && self.toml.is_some(), "only a flow is edited with `toml`; use `set` and `unset`"),
+            (
+                is_flow && !self.delete && (has_keys || self.toml.is_none()),
+                "a flow is edited only with `toml`",
+            ),
+            (!is_single && self.create && exists, "already exists; choose another name"),
+            (!is_single && !self.create && !exists, "does not exist"),
+        ];
+        rules.into_iter().find(|(is_broken, _)| *is_broken).map_or(Ok(()), |(_, rule)| Err(rule.to_owned()))
+    }
+}
+
+/// New values for a text.
+pub(crate) struct Draft<'a> {
+    base: &'a Snapshot,
+    pub values: Value,
+    /// Flows that are replaced with their comments, by name.
+    flows: BTreeMap<String, String>,
+}
+
+/// The text after edits.
+pub(crate) struct Edited {
+    pub text: String,
+    /// By flow: its first line in the text, and the number of blank lines that were cut above it.
+    pub flow_lines: BTreeMap<String, (usize, usize)>,
+}
+
+impl<'a> Draft<'a> {
+    pub fn new(base: &'a Snapshot) -> Self {
+        Self { base, values: base.outline.values.clone(), flows: BTreeMap::new() }
+    }
+
+    /// Applies edits in order, and reports each one that is malformed.
+    pub fn apply(&mut self, edits: &[Edit]) -> Result<(), Vec<Finding>> {
+        let errors = edits.iter().enumerate().filter_map(|(index, edit)| {
+            let error = self.apply_one(edit).err()?;
+            let path = edit.path().into_iter().chain(error.key.clone()).filter(|part| !part.is_empty());
+            Some(Finding { path: path.collect::<Vec<_>>().join("."), edit: Some(index), ..error })
+        });
+        let errors: Vec<_> = errors.take(PROBLEMS_MAX).collect();
+        if errors.is_empty() { Ok(()) } else { Err(errors) }
+    }
+
+    fn apply_one(&mut self, edit: &Edit) -> Result<(), Finding> {
+        let entry = edit.path();
+        let exists = values::get(&self.values, &entry).is_some();
+        edit.check(exists).map_err(Finding::new)?;
+        if edit.delete {
+            self.put(&entry, None);
+            return Ok(());
+        }
+        if let Some(text) = &edit.toml {
+            let (text, steps) = self.read_flow(&entry, text)?;
+            self.put_flow(&entry, text, steps);
+            return Ok(());
+        }
+        if !exists {
+            self.put(&entry, Some(Value::Object(Map::new())));
+        }
+        let path = |key: &str| {
+            let parts = read_key(key).filter(|parts| parts.len() <= DEPTH_MAX);
+            let parts =
+                parts.ok_or_else(|| Finding::at(key, "must be a TOML key, such as timers.leave_after"))?;
+            Ok::<_, Finding>([entry.clone(), parts].concat())
+        };
+        for key in &edit.unset {
+            self.put(&path(key)?, None);
+        }
+        for (key, value) in &edit.set {
+            check_value(value, 0).map_err(|why| Finding::at(key, &why))?;
+            let (path, mut value) = (path(key)?, value.clone());
+            let stored = values::get(&self.base.outline.values, &path);
+            if !restore(&mut value, stored, Node::at(&path), &self.base.scrubber) {
+                return Err(Finding::at(key, NOT_STORED));
+            }
+            self.put(&path, Some(value));
+        }
+        Ok(())
+    }
+
+    /// Sets or removes an entry or a key.
+    pub fn put(&mut self, path: &[String], value: Option<Value>) {
+        if let [section, name] = path
+            && SectionKind::of(section) == Some(SectionKind::Flows)
+        {
+            self.flows.remove(name);
+        }
+        match value {
+            Some(value) => values::set(&mut self.values, path, value),
+            None => values::unset(&mut self.values, path, entry_path(&path[0], "").len()),
+        }
+    }
+
+    /// `text` must define these steps and nothing else.
+    pub fn put_flow(&mut self, path: &[String], text: String, steps: Value) {
+        self.put(path, Some(steps));
+        self.flows.insert(path[1].clone(), text);
+    }
+
+    /// The text of a flow with its hidden parts restored, and its steps.
+    fn read_flow(&self, path: &[String], text: &str) -> Result<(String, Value), Finding> {
+        let flow =
+            Outline::parse(text).map_err(|(line, why)| Finding { line: Some(line), ..Finding::new(why) })?;
+        let is_alone =
+            |table: Option<&Value>| table.and_then(Value::as_object).is_some_and(|table| table.len() == 1);
+        let mut document = Document::parse(&flow.text);
+        let sent = values::get(&flow.values, path)
+            .filter(|steps| steps.is_array() && document.tables(path).is_some());
+        let is_flow = is_alone(Some(&flow.values))
+            && is_alone(flow.values.get(&path[0]))
+            && document.tables(&path[..1]).is_none();
+        let Some(sent) = sent.filter(|_| is_flow) else {
+            let header = format!("[[flow.{}]]", quoted(&path[1]));
+            return Err(Finding::new(format!("must consist of steps that each start with {header}")));
+        };
+        check_value(sent, 0).map_err(Finding::new)?;
+        let (mut steps, scrubber) = (sent.clone(), &self.base.scrubber);
+        if !restore(&mut steps, values::get(&self.base.outline.values, path), Node::at(path), scrubber) {
+            return Err(Finding::new(NOT_STORED));
+        }
+        document.assign(path, sent, &steps);
+        let (text, stored) = (document.write(), self.base.entry_text(path).unwrap_or_default());
+        let mut hidden = redact_comments(&stored, scrubber);
+        hidden.retain(|(range, shown)| stored[range.clone()] != *shown);
+        let comments = redact_comments(&text, scrubber).into_iter().filter_map(|(range, _)| {
+            let index = hidden.iter().position(|(_, shown)| text[range.clone()] == *shown)?;
+            Some((range, stored[hidden.remove(index).0].into()))
+        });
+        Ok((splice(&text, comments.collect()), steps))
+    }
+
+    pub fn write(self) -> Edited {
+        let (mut document, mut old) = (Document::parse(self.base.text()), self.base.outline.values.clone());
+        let mut inserted = Vec::new();
+        for (name, text) in self.flows {
+            let path = entry_path("flow", &name);
+            let (text, cut) = attach_comments(&text);
+            let is_unchanged = document.tables(&path).is_some_and(|stored| stored == text);
+            if is_unchanged || document.replace_tables(&path, text.clone()) {
+                values::set(&mut old, &path, values::get(&self.values, &path).cloned().unwrap_or_default());
+                inserted.push((name, text, cut));
+            }
+        }
+        document.assign(&[], &old, &self.values);
+        let text = document.write();
+        let lines = inserted.into_iter().filter_map(|(name, flow, cut)| {
+            Some((name, (1 + text[..text.find(&flow)?].matches('\n').count(), cut)))
+        });
+        Edited { flow_lines: lines.collect(), text }
+    }
+}
+
+/// Fills the blank lines that separate a flow's first and last comments from its steps, so that they remain
+/// part of it. Also returns the number of blank lines that it cut at the start.
+fn attach_comments(text: &str) -> (String, usize) {
+    let cut = text.lines().take_while(|line| line.trim().is_empty()).count();
+    let mut lines: Vec<&str> = text.trim_end().lines().skip(cut).collect();
+    let is_outside = |line: &&mut &str| line.trim().is_empty() || line.trim_start().starts_with('#');
+    // The last lines may be inside a multi-line string, which a line that starts with `#` can end.
+    let is_after = |line: &&mut &str| is_outside(line) && !line.contains("\"\"\"") && !line.contains("'''");
+    let fill = |line: &mut &str| *line = if line.trim().is_empty() { "#" } else { *line };
+    lines.iter_mut().take_while(is_outside).for_each(fill);
+    lines.iter_mut().rev().take_while(is_after).for_each(fill);
+    (lines.join("\n") + "\n", cut)
+}
+
+fn check_value(value: &Value, depth: usize) -> Result<(), String> {
+    match value {
+        _ if depth > DEPTH_MAX => Err(format!("must be nested at most {DEPTH_MAX} levels deep")),
+        Value::Null => Err("must not be or contain null; use `unset` to remove a key".to_owned()),
+        Value::Number(number) if number.is_u64() && !number.is_i64() => Err("is too large".to_owned()),
+        Value::Array(values) if values.len() > LIST_MAX => {
+            Err(format!("must have at most {LIST_MAX} entries"))
+        }
+        Value::Array(values) => values.iter().try_for_each(|value| check_value(value, depth + 1)),
+        Value::Object(table) => table.values().try_for_each(|value| check_value(value, depth + 1)),
+        Value::Bool(_) | Value::Number(_) | Value::String(_) => Ok(()),
+    }
+}

@@ -1,0 +1,120 @@
+//! Replaces secrets with placeholders, and placeholders that come back with their secrets.
+
+mod comments;
+mod scrub;
+
+use std::borrow::Cow;
+
+use holdfast_core::center::is_secret_file_name;
+use serde_json::Value;
+
+pub use self::comments::redact_comments;
+pub use self::scrub::Scrubber;
+use crate::schema::Node;
+use crate::values::identity;
+
+pub const HIDDEN: &str = "(hidden)";
+/// The start of every placeholder for a whole value.
+pub const PLACEHOLDER: &str = "(hidden";
+
+fn is_reference(text: &str) -> bool {
+    text.strip_prefix("file:").is_some_and(is_secret_file_name)
+}
+
+/// Whether a string at this position is a secret as a whole.
+pub fn is_literal_secret(text: &str, node: Node) -> bool {
+    match node {
+        Node::Secret => !text.is_empty() && !is_reference(text),
+        Node::SentCredential => !text.is_empty() && !text.contains("{{"),
+        Node::Declared(_) | Node::Sent | Node::Undeclared => false,
+    }
+}
+
+/// A URL without its user, password and query: the scheme and host, and the path.
+pub fn address(url: &str) -> Option<(String, &str)> {
+    let (scheme, rest) = url.split_once("://")?;
+    let (authority, tail) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+    let host = authority.rsplit('@').next()?;
+    let is_host = host.chars().all(|c| c.is_alphanumeric() || ".-_:[]".contains(c));
+    // After an unescaped `/` in a password, the start of the password would look like the host.
+    let is_url = ["http", "https", "smtp", "smtps"].contains(&scheme) && is_host && !tail.contains('@');
+    is_url.then(|| (format!("{scheme}://{host}"), tail.split(['?', '#']).next().unwrap_or_default()))
+}
+
+/// What replaces a secret. `mark` tells it from others. A URL keeps only its host, because some services put
+/// the credential in the path.
+pub fn placeholder(secret: &str, mark: &str) -> String {
+    let host = address(secret).map(|(host, _)| format!(" {host}")).unwrap_or_default();
+    format!("{PLACEHOLDER}{mark}){host}")
+}
+
+/// A value as pages see it.
+pub fn visible(value: &Value, node: Node, scrubber: &Scrubber) -> Value {
+    visible_at(value, (node, 0), scrubber)
+}
+
+fn visible_at(value: &Value, (node, index): (Node, usize), scrubber: &Scrubber) -> Value {
+    match value {
+        Value::String(text) if is_literal_secret(text, node) => {
+            placeholder(text, &if index == 0 { String::new() } else { format!(" {}", index + 1) }).into()
+        }
+        Value::String(text) => scrubber.scrub(text).into(),
+        Value::Array(values) => values
+            .iter()
+            .enumerate()
+            .map(|(index, value)| visible_at(value, (node, index), scrubber))
+            .collect(),
+        Value::Object(table) => Value::Object(
+            table
+                .iter()
+                .map(|(key, value)| (key.clone(), visible(value, node.child(key), scrubber)))
+                .collect(),
+        ),
+        Value::Null | Value::Bool(_) | Value::Number(_) => value.clone(),
+    }
+}
+
+/// Replaces the placeholders in `new` with the values that they stand for in `stored`, which is the value at
+/// the same position. Returns false if one stands for none.
+pub fn restore(new: &mut Value, stored: Option<&Value>, node: Node, scrubber: &Scrubber) -> bool {
+    let shown = stored.map(|stored| visible(stored, node, scrubber));
+    restore_from(new, stored.zip(shown.as_ref()).into_iter().collect())
+}
+
+/// `candidates` are stored values, each with its visible form.
+fn restore_from(new: &mut Value, candidates: Vec<(&Value, &Value)>) -> bool {
+    // A list may have been reordered, and a single value may have become a list.
+    let candidates =
+        candidates.into_iter().flat_map(|(stored, shown)| elements(stored).iter().zip(elements(shown)));
+    let mut candidates: Vec<_> = candidates.collect();
+    if let Some(id) = identity(new) {
+        candidates.sort_by_key(|(stored, _)| identity(stored) != Some(id));
+    }
+    match new {
+        Value::String(text) if text.starts_with(PLACEHOLDER) || text.contains(HIDDEN) => {
+            let found = candidates.iter().find(|(_, shown)| shown.as_str() == Some(text.as_str()));
+            found.map(|(stored, _)| *new = (*stored).clone()).is_some()
+        }
+        Value::Array(values) => values.iter_mut().all(|value| restore_from(value, candidates.clone())),
+        Value::Object(table) => table.iter_mut().all(|(key, value)| {
+            let below = candidates.iter().filter_map(|(stored, shown)| stored.get(key).zip(shown.get(key)));
+            restore_from(value, below.collect())
+        }),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => true,
+    }
+}
+
+fn elements(value: &Value) -> &[Value] {
+    value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
+}
+
+/// Applies replacements that do not overlap.
+pub fn splice(text: &str, mut replacements: Vec<(std::ops::Range<usize>, Cow<'_, str>)>) -> String {
+    replacements.sort_by_key(|(range, _)| range.start);
+    let (mut spliced, mut copied) = (String::with_capacity(text.len()), 0);
+    for (range, replacement) in replacements {
+        spliced.extend([&text[copied..range.start], &*replacement]);
+        copied = range.end;
+    }
+    spliced + &text[copied..]
+}

@@ -1,0 +1,109 @@
+//! Returns to earlier values: a rollback, and console changes that an applied file overwrote.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use holdfast_core::center;
+use serde_json::Value;
+
+use crate::changes::{Changes, Delta, deltas};
+use crate::edit::{Draft, Finding};
+use crate::redact::address;
+use crate::schema::{Node, entry_path};
+use crate::snapshot::Snapshot;
+use crate::values;
+
+const PASSWORD: &str = "password_hash";
+/// Describes the password, and so stays with it.
+const TEMPORARY: &str = "temporary_password";
+
+/// The text of `old`, with the secrets of `current` under every key that both have.
+pub(crate) fn roll_back<'a>(old: &'a Snapshot, current: &Snapshot) -> Draft<'a> {
+    let mut draft = Draft::new(old);
+    keep_secrets(&mut draft.values, &current.outline.values, Node::at(&[]));
+    draft
+}
+
+fn keep_secrets(old: &mut Value, current: &Value, node: Node) {
+    if matches!(node, Node::Secret) {
+        // A URL with another host or path is a different setting, and not a rotated credential.
+        let [before, now] = [&*old, current].map(|url| url.as_str().and_then(address));
+        if before.zip(now).is_none_or(|(before, now)| before == now) {
+            old.clone_from(current);
+        }
+        return;
+    }
+    let (Some(old), Some(current)) = (old.as_object_mut(), current.as_object()) else { return };
+    // The secrets of one kind of bot or channel do not fit another.
+    if node.tag().is_some_and(|tag| old.get(tag) != current.get(tag)) {
+        return;
+    }
+    if matches!(node.child(PASSWORD), Node::Secret)
+        && old.contains_key(PASSWORD)
+        && current.contains_key(PASSWORD)
+    {
+        old.remove(TEMPORARY);
+        old.extend(current.get(TEMPORARY).map(|flag| (TEMPORARY.to_owned(), flag.clone())));
+    }
+    for (key, value) in old {
+        if let Some(current) = current.get(key).filter(|current| **current != *value) {
+            keep_secrets(value, current, node.child(key));
+        }
+    }
+}
+
+/// Consecutive console versions, and the applied file that followed them.
+#[derive(Clone)]
+pub struct Overwrite {
+    /// The version before the first console version.
+    pub start: Arc<Snapshot>,
+    /// The last console version.
+    pub console: Arc<Snapshot>,
+    /// The version from the file.
+    pub file: Arc<Snapshot>,
+}
+
+impl Overwrite {
+    /// The console's changes that the file lacks.
+    #[must_use]
+    pub fn lost(&self) -> Changes {
+        Changes::of(self.lost_deltas(), &[&self.start.outline, &self.console.outline])
+    }
+
+    fn lost_deltas(&self) -> Vec<Delta<'_>> {
+        // The file may spell a value differently, or omit a default, so the parsed versions must differ too.
+        let differences = center::diff(self.console.center(), self.file.center());
+        let mut changed = BTreeSet::new();
+        for path in differences.iter().map(|change| change.path.replace('"', "")) {
+            changed.extend(path.match_indices('.').map(|(at, _)| path[..at].to_owned()));
+            changed.insert(path);
+        }
+        let mut lost = deltas(&self.start.outline.values, &self.console.outline.values);
+        lost.retain(|delta| {
+            values::get(&self.file.outline.values, &delta.path()) != delta.to
+                && changed.contains(&entry_path(delta.section, delta.name).join("."))
+        });
+        lost
+    }
+
+    /// The lost changes on top of `current`, and a warning for each whose entry no longer exists.
+    pub(crate) fn reapply<'a>(&self, current: &'a Snapshot) -> (Draft<'a>, Vec<Finding>) {
+        let (mut draft, mut skipped) = (Draft::new(current), Vec::new());
+        for delta in self.lost_deltas() {
+            let path = delta.path();
+            if !delta.key.is_empty()
+                && values::get(&draft.values, &entry_path(delta.section, delta.name)).is_none()
+            {
+                let warning = Finding::new("is not restored, because its entry no longer exists");
+                skipped.push(Finding { path: path.join("."), ..warning });
+                continue;
+            }
+            let flow = delta.to.filter(|steps| delta.key.is_empty() && steps.is_array());
+            match flow.and_then(|steps| Some((self.console.entry_text(&path)?, steps))) {
+                Some((text, steps)) => draft.put_flow(&path, text, steps.clone()),
+                None => draft.put(&path, delta.to.cloned()),
+            }
+        }
+        (draft, skipped)
+    }
+}

@@ -1,0 +1,180 @@
+//! Turns a proposal into a new text, validates it, and describes it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use holdfast_core::center::{self, Difference, Origin, Problem};
+use holdfast_core::limits::{CENTER_BYTES, PROBLEMS_MAX};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::access::{Caller, RegainedAccess, regained};
+use crate::changes::{Change, Changes, deltas};
+use crate::diff::Diff;
+use crate::edit::{Draft, Edit, Edited, Finding};
+use crate::graph::Graph;
+use crate::outline::{Outline, scrubber};
+use crate::restore::{Overwrite, roll_back};
+use crate::snapshot::{Snapshot, read};
+
+/// What an admin wants to change.
+#[derive(Clone)]
+pub enum Proposal {
+    Edits(Vec<Edit>),
+    /// The text of an earlier version, with the current secrets.
+    Rollback(Arc<Snapshot>),
+    /// The console changes that an applied file overwrote.
+    Reapply(Overwrite),
+}
+
+/// The result of a proposal.
+pub struct Review {
+    pub report: Report,
+    /// The new version; `None` if the report has errors.
+    pub result: Option<Snapshot>,
+}
+
+/// What an admin sees before applying a change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ConfigReport)]
+pub struct Report {
+    /// Why the change cannot be applied.
+    pub errors: Vec<Finding>,
+    /// Those that the base version does not have.
+    pub warnings: Vec<Finding>,
+    #[serde(flatten)]
+    pub changes: Changes,
+    pub diff: Diff,
+    /// The edited flows by name, if there are no errors.
+    pub graphs: BTreeMap<String, Graph>,
+    /// Whether the caller would no longer be an admin.
+    pub removes_own_access: bool,
+    /// Who regains access through a rollback or through restored changes.
+    pub regained_access: Vec<RegainedAccess>,
+}
+
+impl Proposal {
+    fn edits(&self) -> &[Edit] {
+        match self {
+            Self::Edits(edits) => edits,
+            Self::Rollback(_) | Self::Reapply(_) => &[],
+        }
+    }
+
+    /// Applies it to `base`. The text of the result is in the form in which it is stored.
+    #[must_use]
+    pub fn review(&self, base: &Snapshot, caller: &Caller) -> Review {
+        self.try_review(base, caller)
+            .unwrap_or_else(|errors| Review { report: Report { errors, ..Report::default() }, result: None })
+    }
+
+    fn try_review(&self, base: &Snapshot, caller: &Caller) -> Result<Review, Vec<Finding>> {
+        let (draft, mut warnings) = match self {
+            Self::Edits(edits) => {
+                let mut draft = Draft::new(base);
+                draft.apply(edits)?;
+                (draft, Vec::new())
+            }
+            Self::Rollback(old) => (roll_back(old, base), Vec::new()),
+            Self::Reapply(overwrite) => overwrite.reapply(base),
+        };
+        let edited = draft.write();
+        if edited.text.len() > CENTER_BYTES {
+            return Err(vec![Finding::new(format!(
+                "the configuration must be at most {CENTER_BYTES} bytes"
+            ))]);
+        }
+        let parsed = read(&edited.text, Origin::New);
+        let stored = parsed.as_ref().ok().and_then(|parsed| parsed.texts.first()).unwrap_or(&edited.text);
+        let outline = Outline::parse(stored).map_err(|(line, why)| {
+            vec![Finding::new(format!("the edited text has an error on line {line}: {why}"))]
+        })?;
+        let (changes, diff) =
+            (Changes::between(&base.outline, &outline), Diff::between(&base.outline, &outline));
+        let locate = |problems: Vec<&Problem>, outline: &Outline| {
+            self.locate(problems, &edited, &[&base.outline, outline])
+        };
+        let parsed = match parsed {
+            Ok(parsed) => parsed,
+            Err(errors) => {
+                let errors = locate(errors.iter().collect(), &outline);
+                return Ok(Review {
+                    report: Report { errors, changes, diff, ..Report::default() },
+                    result: None,
+                });
+            }
+        };
+        let known: BTreeSet<_> =
+            base.warnings.iter().map(|warning| (&warning.key, &warning.message)).collect();
+        let new = parsed.warnings.iter().filter(|warning| !known.contains(&(&warning.key, &warning.message)));
+        warnings.extend(locate(new.collect(), &outline));
+        let result = Snapshot::new(outline, parsed);
+        let (old, new) = (base.center(), result.center());
+        warnings.extend(old.channels.keys().filter(|name| !new.channels.contains_key(*name)).filter_map(
+            |name| {
+                let change = center::Change { path: format!("channel.{name}"), how: Difference::Removed };
+                Some(Finding { path: change.path.clone(), ..Finding::new(change.warning()?) })
+            },
+        ));
+        warnings.truncate(PROBLEMS_MAX);
+        let flows = self.edits().iter().filter(|edit| edit.toml.is_some());
+        let report = Report {
+            errors: Vec::new(),
+            warnings,
+            changes,
+            diff,
+            graphs: flows.filter_map(|edit| Some((edit.name.clone(), result.graph(&edit.name)?))).collect(),
+            removes_own_access: caller.loses_access(old, new),
+            regained_access: if matches!(self, Self::Edits(_)) { Vec::new() } else { regained(old, new) },
+        };
+        Ok(Review { report, result: Some(result) })
+    }
+
+    fn locate(&self, problems: Vec<&Problem>, edited: &Edited, texts: &[&Outline]) -> Vec<Finding> {
+        let scrubber = scrubber(texts);
+        let findings = problems
+            .iter()
+            .map(|problem| (problem.key.clone(), scrubber.scrub(&problem.message).into_owned()));
+        let mut findings = self.findings(findings);
+        for (finding, problem) in findings.iter_mut().zip(problems) {
+            let flow = finding.edit.map(|index| &self.edits()[index]).filter(|edit| edit.toml.is_some());
+            let start = flow.and_then(|edit| edited.flow_lines.get(&edit.name));
+            finding.line = start.and_then(|(first, cut)| Some(problem.line.checked_sub(*first)? + cut + 1));
+        }
+        findings
+    }
+
+    /// Assigns messages, each with its full key, to the last edit of their entry.
+    pub fn findings(&self, messages: impl Iterator<Item = (String, String)>) -> Vec<Finding> {
+        let edits: BTreeMap<String, usize> =
+            self.edits().iter().map(|edit| edit.path().join(".")).zip(0..).collect();
+        let assign = |(path, message): (String, String)| {
+            let mut ends = [path.len()].into_iter().chain(path.rmatch_indices('.').map(|(at, _)| at));
+            let found = ends.find_map(|end| Some((*edits.get(&path[..end])?, path.get(end + 1..))));
+            let (edit, key) =
+                (found.map(|(edit, _)| edit), found.and_then(|(_, key)| key).map(str::to_owned));
+            Finding { path: path.clone(), message, edit, key, line: None }
+        };
+        messages.map(assign).collect()
+    }
+
+    /// The changes from `base` to `current` that this proposal would undo, if it were applied to `current`.
+    #[must_use]
+    pub fn conflicts(&self, base: &Snapshot, current: &Snapshot) -> Vec<Change> {
+        let mut found = deltas(&base.outline.values, &current.outline.values);
+        if let Self::Edits(edits) = self {
+            let mut by_entry: BTreeMap<_, Vec<&Edit>> = BTreeMap::new();
+            for edit in edits {
+                by_entry.entry((edit.section.as_str(), edit.name.as_str())).or_default().push(edit);
+            }
+            found.retain(|delta| {
+                by_entry
+                    .get(&(delta.section, delta.name))
+                    .into_iter()
+                    .flatten()
+                    .any(|edit| edit.collides_with(delta))
+            });
+        }
+        Changes::of(found, &[&base.outline, &current.outline]).changes
+    }
+}

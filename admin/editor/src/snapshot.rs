@@ -1,0 +1,210 @@
+//! One parsed version, and its entries as pages see them.
+
+use std::collections::BTreeMap;
+use std::sync::OnceLock;
+
+use holdfast_core::center::{self, Center, Origin, Parsed, Problem, Source};
+use holdfast_core::text::matching::search_key;
+use serde::Serialize;
+use serde_json::{Value, json};
+use utoipa::ToSchema;
+
+use crate::document::Document;
+use crate::graph::Graph;
+use crate::outline::{Outline, scrubber};
+use crate::redact::{PLACEHOLDER, Scrubber, visible};
+use crate::schema::{Node, SectionKind, entry_path, sections};
+use crate::values;
+
+/// A valid configuration. What only some requests need is computed on first use.
+pub struct Snapshot {
+    pub(crate) outline: Outline,
+    pub(crate) scrubber: Scrubber,
+    pub(crate) warnings: Vec<Problem>,
+    center: Center,
+    document: OnceLock<Document>,
+    /// By section: the name of each entry, and the words by which it is found.
+    words: OnceLock<BTreeMap<&'static str, Vec<(String, String)>>>,
+}
+
+/// A section and its size.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ConfigSection)]
+pub struct SectionSummary {
+    pub name: &'static str,
+    pub kind: SectionKind,
+    /// The number of entries.
+    pub count: usize,
+}
+
+/// An entry without its secrets.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ConfigEntry)]
+pub struct Entry {
+    /// Empty for a single table.
+    pub name: String,
+    /// The keys that the file sets. A flow has only `steps`.
+    #[schema(value_type = BTreeMap<String, Value>)]
+    pub values: Value,
+}
+
+/// Some entries of a section.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ConfigEntries)]
+pub struct EntryPage {
+    /// The number of matching entries on all pages.
+    pub total: usize,
+    /// Sorted by name.
+    pub entries: Vec<Entry>,
+    /// Continues the list. Absent on the last page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub cursor: Option<String>,
+    /// The names that a reference may use without a table.
+    pub built_in: Vec<&'static str>,
+}
+
+/// An entry with its text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ConfigEntryDetail)]
+pub struct EntryDetail {
+    #[serde(flatten)]
+    pub entry: Entry,
+    /// Its tables with their comments, without secrets.
+    pub toml: String,
+    /// Only a flow has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub graph: Option<Graph>,
+}
+
+pub(crate) fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<Problem>> {
+    center::read(&[Source { name: "configuration", text }], origin)
+}
+
+impl Snapshot {
+    /// Parses a stored version. The empty text is the configuration before the first version.
+    ///
+    /// # Errors
+    /// The first line that this release cannot read. There is no message, since it might quote a secret.
+    pub fn parse(text: &str) -> Result<Self, usize> {
+        let outline = Outline::parse(text).map_err(|(line, _)| line)?;
+        let parsed = read(&outline.text, Origin::Stored);
+        Ok(Self::new(outline, parsed.map_err(|errors| errors.first().map_or(1, |error| error.line))?))
+    }
+
+    pub(crate) fn new(outline: Outline, Parsed { center, warnings, .. }: Parsed) -> Self {
+        let scrubber = scrubber(&[&outline]);
+        Self { outline, scrubber, warnings, center, document: OnceLock::new(), words: OnceLock::new() }
+    }
+
+    /// The text, with its secrets.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        &self.outline.text
+    }
+
+    /// The configuration, with its secrets and without a version or level.
+    #[must_use]
+    pub const fn center(&self) -> &Center {
+        &self.center
+    }
+
+    /// All sections, in the order of the reference.
+    #[must_use]
+    pub fn sections(&self) -> Vec<SectionSummary> {
+        let summary =
+            |(name, kind)| SectionSummary { name, kind, count: entries(&self.outline.values, name).len() };
+        sections().map(summary).collect()
+    }
+
+    /// Up to `limit` entries after the name `after` that contain every word of `query`. `None` if there is no
+    /// such section.
+    #[must_use]
+    pub fn search(&self, section: &str, query: &str, after: Option<&str>, limit: usize) -> Option<EntryPage> {
+        let all = self.words.get_or_init(|| self.index()).get(section)?;
+        let query = search_key(query);
+        let found: Vec<&String> = all
+            .iter()
+            .filter(|(_, words)| query.split(' ').all(|word| words.contains(word)))
+            .map(|(name, _)| name)
+            .collect();
+        let rest = &found[after.map_or(0, |after| found.partition_point(|name| name.as_str() <= after))..];
+        let entries: Vec<_> =
+            rest.iter().take(limit).filter_map(|name| self.visible(section, name)).collect();
+        let cursor = entries.last().filter(|_| rest.len() > limit).map(|entry| entry.name.clone());
+        Some(EntryPage { total: found.len(), entries, cursor, built_in: center::built_in(section).collect() })
+    }
+
+    fn index(&self) -> BTreeMap<&'static str, Vec<(String, String)>> {
+        let of_entry = |section: &str, (name, value): (&str, &Value)| {
+            let mut text = name.to_owned();
+            collect_words(&visible(value, Node::at(&entry_path(section, name)), &self.scrubber), &mut text);
+            (name.to_owned(), search_key(&text))
+        };
+        let of_section = |section| {
+            entries(&self.outline.values, section).into_iter().map(|entry| of_entry(section, entry)).collect()
+        };
+        sections().map(|(section, _)| (section, of_section(section))).collect()
+    }
+
+    fn visible(&self, section: &str, name: &str) -> Option<Entry> {
+        let path = entry_path(section, name);
+        let values = visible(values::get(&self.outline.values, &path)?, Node::at(&path), &self.scrubber);
+        Some(Entry {
+            name: name.to_owned(),
+            values: if values.is_array() { json!({ "steps": values }) } else { values },
+        })
+    }
+
+    /// A named entry.
+    #[must_use]
+    pub fn entry(&self, section: &str, name: &str) -> Option<EntryDetail> {
+        let kind = SectionKind::of(section).filter(|kind| *kind != SectionKind::Single)?;
+        let toml = Outline::parse(&self.entry_text(&entry_path(section, name))?)
+            .ok()?
+            .redacted(&self.scrubber, None);
+        let graph = self.graph(name).filter(|_| kind == SectionKind::Flows);
+        Some(EntryDetail { entry: self.visible(section, name)?, toml, graph })
+    }
+
+    pub(crate) fn graph(&self, flow: &str) -> Option<Graph> {
+        Some(Graph::of(self.center.flows.get(flow)?, &self.scrubber))
+    }
+
+    /// The tables of an entry, with their secrets. They are generated if the entry has no header of its own.
+    pub(crate) fn entry_text(&self, path: &[String]) -> Option<String> {
+        let value = values::get(&self.outline.values, path)?;
+        self.document.get_or_init(|| Document::parse(self.text())).tables(path).or_else(|| {
+            let mut document = Document::parse("");
+            document.insert(path, value);
+            Some(document.write())
+        })
+    }
+}
+
+/// The entries of a section, sorted by name.
+pub(crate) fn entries<'a>(root: &'a Value, section: &str) -> Vec<(&'a str, &'a Value)> {
+    let Some(value) = root.get(section) else { return Vec::new() };
+    if SectionKind::of(section) == Some(SectionKind::Single) {
+        return vec![("", value)];
+    }
+    let mut entries: Vec<_> =
+        value.as_object().into_iter().flatten().map(|(name, entry)| (name.as_str(), entry)).collect();
+    entries.sort_by_key(|(name, _)| *name);
+    entries
+}
+
+/// Appends the strings in a value, and the names of its skills.
+fn collect_words(value: &Value, text: &mut String) {
+    match value {
+        Value::String(words) => text.extend([" ", words.strip_prefix(PLACEHOLDER).unwrap_or(words)]),
+        Value::Array(values) => values.iter().for_each(|value| collect_words(value, text)),
+        Value::Object(table) => {
+            let skills = table.get("skills").and_then(Value::as_object).into_iter().flatten();
+            skills.for_each(|(skill, _)| text.extend([" ", skill]));
+            table.values().for_each(|value| collect_words(value, text));
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+}

@@ -1,0 +1,113 @@
+//! TOML values as JSON, and back.
+
+use holdfast_core::center::quoted;
+use serde_json::{Map, Value};
+use toml_edit::{Item, Key, TableLike};
+
+use crate::schema::Node;
+
+pub fn of_table(table: &dyn TableLike) -> Value {
+    Value::Object(table.iter().map(|(key, item)| (key.to_owned(), of_item(item))).collect())
+}
+
+fn of_item(item: &Item) -> Value {
+    match item {
+        Item::None => Value::Null,
+        Item::Value(value) => of_value(value),
+        Item::Table(table) => of_table(table),
+        Item::ArrayOfTables(tables) => tables.iter().map(|table| of_table(table)).collect(),
+    }
+}
+
+/// A date, or a number that JSON lacks, becomes a string.
+pub fn of_value(value: &toml_edit::Value) -> Value {
+    use toml_edit::Value as Toml;
+    match value {
+        Toml::String(text) => text.value().as_str().into(),
+        Toml::Integer(number) => (*number.value()).into(),
+        Toml::Float(number) if number.value().is_finite() => (*number.value()).into(),
+        Toml::Float(number) => number.value().to_string().into(),
+        Toml::Boolean(flag) => (*flag.value()).into(),
+        Toml::Datetime(date) => date.value().to_string().into(),
+        Toml::Array(values) => values.iter().map(of_value).collect(),
+        Toml::InlineTable(table) => of_table(table),
+    }
+}
+
+/// A value as it is written after `=`. A list of tables gets a line for each.
+pub fn write(value: &Value, node: Node) -> String {
+    match value {
+        Value::String(text) => toml_edit::Value::from(text.as_str()).to_string(),
+        Value::Array(values) if values.iter().any(Value::is_object) => {
+            let lines: String = values.iter().map(|value| format!("  {},\n", write(value, node))).collect();
+            format!("[\n{lines}]")
+        }
+        Value::Array(values) => {
+            format!("[{}]", values.iter().map(|value| write(value, node)).collect::<Vec<_>>().join(", "))
+        }
+        Value::Object(table) if table.is_empty() => "{}".to_owned(),
+        Value::Object(table) => {
+            let pairs = node.ordered(table).into_iter();
+            let pairs =
+                pairs.map(|(key, value)| format!("{} = {}", quoted(key), write(value, node.child(key))));
+            format!("{{ {} }}", pairs.collect::<Vec<_>>().join(", "))
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => value.to_string(),
+    }
+}
+
+pub fn write_key(path: &[String]) -> String {
+    path.iter().map(|key| quoted(key)).collect::<Vec<_>>().join(".")
+}
+
+/// The parts of a dotted TOML key.
+pub fn read_key(key: &str) -> Option<Vec<String>> {
+    Some(Key::parse(key).ok()?.iter().map(|part| part.get().to_owned()).collect())
+}
+
+pub fn child_path(path: &[String], key: &str) -> Vec<String> {
+    path.iter().cloned().chain([key.to_owned()]).collect()
+}
+
+pub fn get<'a>(root: &'a Value, path: &[String]) -> Option<&'a Value> {
+    path.iter().try_fold(root, |value, key| value.get(key))
+}
+
+/// Sets a value. Whatever is above it becomes a table.
+pub fn set(root: &mut Value, path: &[String], value: Value) {
+    let place = path.iter().fold(root, |parent, key| {
+        if !parent.is_object() {
+            *parent = Value::Object(Map::new());
+        }
+        &mut parent[key]
+    });
+    *place = value;
+}
+
+/// Removes a value, and the tables below the first `keep` keys that this leaves empty.
+pub fn unset(root: &mut Value, path: &[String], keep: usize) {
+    let (Some((key, below)), Some(table)) = (path.split_first(), root.as_object_mut()) else { return };
+    let is_empty = |value: &Value| value.as_object().is_some_and(Map::is_empty);
+    let Some(child) = table.get_mut(key) else { return };
+    let was_empty = is_empty(child);
+    unset(child, below, keep.saturating_sub(1));
+    if below.is_empty() || keep == 0 && !was_empty && is_empty(child) {
+        table.remove(key);
+    }
+}
+
+/// What identifies a table in a list: the name of a step or of a form field.
+pub fn identity(table: &Value) -> Option<&Value> {
+    table.get("step").or_else(|| table.get("name"))
+}
+
+/// For each element of `new`, the index of the element of `old` that it continues.
+pub fn pair_elements(old: &[Value], new: &[Value]) -> Vec<Option<usize>> {
+    let mut unused: Vec<usize> = (0..old.len()).collect();
+    let pair = |value: &Value| {
+        let is_same =
+            |old: &Value| old == value || identity(old).is_some_and(|id| Some(id) == identity(value));
+        unused.iter().position(|index| is_same(&old[*index])).map(|at| unused.remove(at))
+    };
+    new.iter().map(pair).collect()
+}
