@@ -8,10 +8,12 @@
 //! | `pass` | Stores the rows of one pass in a safe order |
 //! | `walk` | Visits the journals and rollups of some days, step by step |
 //! | `rebuild` | Requests from any node to the task |
+//! | `finalize` | Requests for the final rows of journals that are about to be erased |
 //! | `check` | Compares stored rows with their sources, on any node |
 
 mod check;
 mod derive;
+mod finalize;
 mod names;
 mod pass;
 mod rebuild;
@@ -19,6 +21,7 @@ mod task;
 pub(crate) mod walk;
 
 pub use check::{Check, CheckError, CheckPage, Difference};
+pub use finalize::Finalizer;
 pub use rebuild::{Backlog, Rebuild, RebuildError, backlog, request_rebuild};
 pub use task::MaintenanceTask;
 pub use walk::{Days, WalkProgress};

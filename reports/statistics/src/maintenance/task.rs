@@ -1,23 +1,27 @@
 //! The loop of the maintenance task: what each pass works on, and when.
 
+use std::collections::BTreeSet;
 use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use futures_util::future::select;
+use futures_util::future::{Either, select};
 use futures_util::{StreamExt, stream};
 use holdfast_core::metrics;
-use holdfast_core::runtime::Runtime;
+use holdfast_core::runtime::{Runtime, mpsc};
 use holdfast_core::shard::api::Wait;
 use holdfast_core::shard::api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
 use holdfast_core::store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
+use holdfast_core::store::reading;
 use holdfast_core::store::rows::Rows;
-use holdfast_core::types::Time;
+use holdfast_core::types::{JournalId, Time};
 use holdfast_reports::Day;
 use jiff::tz::TimeZone;
+use tokio::sync::Mutex;
 
 use super::derive::{CONCURRENT_JOURNALS, Deriver, Reason, Target, Update};
+use super::finalize::{Finalizer, Request};
 use super::pass::{Backoff, Pass, Writer};
 use super::walk::{Days, Position, Purpose, Walk, Work, day_of};
 use super::{names, rebuild};
@@ -46,25 +50,36 @@ const TICK: Duration = Duration::from_secs(1);
 /// Derives the statistics from the change feed. Register it with the router of every node.
 pub struct MaintenanceTask {
     source: Arc<dyn JournalSource>,
+    finalizer: Finalizer,
+    /// The running task holds the lock.
+    requests: Arc<Mutex<mpsc::Receiver<Request>>>,
 }
 
 impl MaintenanceTask {
     /// The task does nothing below storage level 3.
     #[must_use]
     pub fn new(source: Arc<dyn JournalSource>) -> Self {
-        Self { source }
+        let (finalizer, requests) = Finalizer::new(source.runtime());
+        Self { source, finalizer, requests: Arc::new(Mutex::new(requests)) }
+    }
+
+    /// The handle through which erasure reaches this task.
+    #[must_use]
+    pub fn finalizer(&self) -> Finalizer {
+        self.finalizer.clone()
     }
 }
 
 impl MaintenanceJob for MaintenanceTask {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
-        let (source, runtime) = (self.source.clone(), self.source.runtime());
+        let (source, runtime, requests) = (self.source.clone(), self.source.runtime(), self.requests.clone());
         Box::pin(async move {
             while source.center().level < changes::LEVEL {
                 runtime.sleep(TICK).await;
             }
             let lag = Lag(AtomicU64::new(runtime.now().0));
-            let work = async { Task::resume(source, lease).await.run(&lag).await };
+            let mut requests = requests.lock().await;
+            let work = async { Task::resume(source, lease).await.run(&lag, &mut requests).await };
             select(pin!(work), pin!(lag.report(&*runtime))).await;
         })
     }
@@ -128,7 +143,7 @@ impl Task {
     }
 
     /// Alternates between a pass over the feed and, during the pause after it, the steps of a walk.
-    async fn run(mut self, lag: &Lag) {
+    async fn run(mut self, lag: &Lag, requests: &mut mpsc::Receiver<Request>) {
         let mut backoff = Backoff::new();
         loop {
             lag.0.store(self.progress.as_of.0, Ordering::Relaxed);
@@ -149,8 +164,46 @@ impl Task {
                 Ok(()) => backoff = Backoff::new(),
                 Err(error) => backoff.pause(&*self.runtime, error).await,
             }
-            self.runtime.sleep(until.saturating_sub(self.clock())).await;
+            self.finalize_until(until, requests).await;
         }
+    }
+
+    /// Serves erasure for the rest of the pause, and at least one request if any waits.
+    async fn finalize_until(&mut self, until: Duration, requests: &mut mpsc::Receiver<Request>) {
+        loop {
+            let pause = self.runtime.sleep(until.saturating_sub(self.clock()));
+            let request = match select(pin!(requests.recv()), pause).await {
+                Either::Left((Some(request), _)) => request,
+                Either::Left((None, pause)) => return pause.await,
+                Either::Right(_) => return,
+            };
+            // The caller may have stopped waiting; it then asks again.
+            request.response.send(self.finalize(request.journals).await).ok();
+            if self.clock() >= until {
+                return;
+            }
+        }
+    }
+
+    /// Stores the rows of these journals, and returns those that need nothing more.
+    async fn finalize(&mut self, journals: Vec<JournalId>) -> BTreeSet<JournalId> {
+        let mut finalized: BTreeSet<JournalId> = journals.iter().cloned().collect();
+        let targets = journals.into_iter().map(|id| Target { id, reason: Reason::Listed }).collect();
+        let (updates, failed) = self.derive(targets).await;
+        for (target, _) in failed {
+            finalized.remove(&target.id);
+        }
+        for Update { id, summary, .. } in &updates {
+            // An evicted owner may have responded with the open journal. A quarantined one has no record.
+            let is_open = summary.as_ref().is_some_and(|summary| summary.state == ChangeState::Open);
+            if is_open && !matches!(reading::proof(&*self.rows, id).await, Ok(None)) {
+                finalized.remove(id);
+            }
+        }
+        if !updates.is_empty() {
+            self.writer.commit(Pass { updates, ..Pass::default() }, &mut self.progress).await;
+        }
+        finalized
     }
 
     fn clock(&self) -> Duration {

@@ -1,5 +1,6 @@
 //! Finds agents' working days by time. They are in no list, but their runs are numbered in order.
 
+use bytes::Bytes;
 use holdfast_core::agent::AgentDay;
 use holdfast_core::shard::api::background::{JournalSource, SourceError};
 use holdfast_core::store::codec::decode_agent;
@@ -43,7 +44,7 @@ pub(super) async fn runs(
 }
 
 /// The first run from `from` on that has no record or fails the test, by doubling the step and then halving
-/// it. The test gets `None` for a record that cannot be decoded.
+/// it. The test gets `None` for a record that cannot be decoded. Erased runs, which are the oldest, pass it.
 async fn first_run_unless(
     rows: &dyn Rows,
     agent: &AgentId,
@@ -56,7 +57,7 @@ async fn first_run_unless(
         let slice = Slice {
             table: Table::Records,
             partition: keys::journal(&JournalId::Agent(agent.clone(), next - 1)).into(),
-            from: part_key(0),
+            from: Bytes::new(),
             to: Some(part_key(1)),
             limit: 1,
             bytes: usize::MAX,
@@ -64,7 +65,7 @@ async fn first_run_unless(
         };
         let record = rows.read(slice).await?.rows.pop();
         let decode = |value: &[u8]| decode_agent(&RecordHead::read(value).ok()?.state).ok();
-        if record.is_some_and(|row| test(decode(&row.value))) {
+        if record.is_some_and(|row| row.clustering.is_empty() || test(decode(&row.value))) {
             first = next;
         } else {
             is_bounded = true;

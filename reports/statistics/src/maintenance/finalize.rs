@@ -1,0 +1,49 @@
+//! Erasure has the maintenance task store a journal's final rows first, so that no report total changes. Both
+//! run on the same node.
+
+use std::collections::BTreeSet;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::{Either, select};
+use holdfast_core::runtime::{Runtime, mpsc, oneshot};
+use holdfast_core::types::JournalId;
+
+/// The most requests that wait for the task.
+const WAITING_MAX: usize = 4;
+/// The longest wait for the task, which may be in a pass or unable to write.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// The task responds with the journals that it has finalized.
+pub(super) struct Request {
+    pub journals: Vec<JournalId>,
+    pub response: oneshot::Sender<BTreeSet<JournalId>>,
+}
+
+/// Sends requests to this node's [`super::MaintenanceTask`].
+#[derive(Clone)]
+pub struct Finalizer {
+    requests: mpsc::Sender<Request>,
+    runtime: Arc<dyn Runtime>,
+}
+
+impl Finalizer {
+    pub(super) fn new(runtime: Arc<dyn Runtime>) -> (Self, mpsc::Receiver<Request>) {
+        let (requests, receiver) = mpsc::channel(WAITING_MAX);
+        (Self { requests, runtime }, receiver)
+    }
+
+    /// Has the task store the rows of archived journals, even if the feed or the backfill has not reached them.
+    /// Returns those whose rows are stored, or that have none because they do not count or cannot be read.
+    pub async fn finalize(self, journals: Vec<JournalId>) -> BTreeSet<JournalId> {
+        let (response, finalized) = oneshot::channel();
+        if journals.is_empty() || self.requests.try_send(Request { journals, response }).is_err() {
+            return BTreeSet::new();
+        }
+        match select(pin!(finalized), self.runtime.sleep(PATIENCE)).await {
+            Either::Left((Ok(finalized), _)) => finalized,
+            Either::Left((Err(_), _)) | Either::Right(_) => BTreeSet::new(),
+        }
+    }
+}
