@@ -104,6 +104,14 @@ impl AuditLog {
         Ok(Change { log: self.clone(), event: Some(event) })
     }
 
+    /// Stores the only entry of finished background work.
+    ///
+    /// # Errors
+    /// The entry may not be stored, so the caller repeats the call.
+    pub async fn store_done(&self, event: &Event) -> Result<(), StoreError> {
+        self.within_timeout(self.write(&[self.entry(Class::Change, event, Outcome::Done)])).await
+    }
+
     /// Stores the queue now.
     ///
     /// # Errors

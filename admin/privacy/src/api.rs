@@ -6,6 +6,8 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::Restored;
+
 /// A new legal hold. It names exactly one of `session`, `contact_id` and `service`.
 #[derive(Clone, Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -235,6 +237,8 @@ pub struct RetentionPass {
     pub agent_days: u64,
     /// Expired conversations and contacts that this pass kept because of a legal hold.
     pub held: u64,
+    /// Failed reads and erasures. The log gives the causes, and the next pass starts within an hour.
+    pub failed: u64,
 }
 
 /// The retention rules and their progress.
@@ -269,7 +273,7 @@ pub struct DateConfirmation {
 pub struct RetentionEstimate {
     pub service: String,
     pub keep: String,
-    /// Conversations that started more than `keep` ago. It includes open, held and already erased ones.
+    /// Conversations that started more than `keep` ago. It includes open, held and erased ones.
     pub conversations: u64,
     /// Whether counting stopped at 100,000.
     pub capped: bool,
@@ -314,6 +318,12 @@ pub struct ExportedErasure {
     pub sessions_sha256: String,
     pub integrations: Vec<String>,
     pub certificates: Vec<String>,
+}
+
+/// The result of replaying one line of an export.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Replayed {
+    pub outcome: Restored,
 }
 
 /// One page of holds and erasure requests. All holds come first.

@@ -1,3 +1,101 @@
 //! Retention, legal holds, erasure requests and certificates of Holdfast.
+//!
+//! Any node serves the API through [`Privacy`]. Only the [`PrivacyJob`] deletes, and only what it has first
+//! committed to the row that also contains the holds. Whatever cannot be read is kept.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `api` | The JSON of the routes |
+//! | `rows` | The rows of the table `privacy` |
+//! | `holds` | Places and releases holds, and decides what they cover |
+//! | `requests` | Previews, accepts and lists erasure requests; exports and restores them |
+//! | `retention` | When a period takes effect; status and estimates |
+//! | `certificate` | Signs and verifies certificates |
+//! | `export_file` | The file of `holdfast erasure export` |
+//! | `job` | Runs requests and retention passes |
 
 pub mod api;
+pub mod certificate;
+mod error;
+pub mod export_file;
+mod holds;
+mod job;
+mod requests;
+mod retention;
+mod rows;
+mod text;
+
+use std::sync::Arc;
+
+use futures_util::{StreamExt, stream};
+// `#[derive(Row)]` refers to `crate::codec`.
+use holdfast_core::codec;
+use holdfast_core::shard::api::background::JournalSource;
+use holdfast_core::store::contacts::{ContactReader, Hasher};
+use holdfast_core::types::Time;
+
+pub use error::PrivacyError;
+pub use job::{JobEvent, JobPorts, PrivacyJob};
+pub use requests::{Restore, Restored};
+
+/// The storage level that the table `privacy` needs.
+const LEVEL: u32 = 3;
+/// Reads or erasures that one operation has in flight.
+const CONCURRENCY: usize = 16;
+
+const HOUR: u64 = 3_600_000;
+const DAY: u64 = 24 * HOUR;
+
+type Result<T, E = PrivacyError> = std::result::Result<T, E>;
+
+/// Who asks for a change.
+#[derive(Clone, Copy, Debug)]
+pub struct Requester<'a> {
+    /// Such as `agent:ann`.
+    pub name: &'a str,
+    /// The idempotency key. The id of the new hold or request is derived from it and the name.
+    pub key: &'a str,
+}
+
+/// Holds, erasure requests and the state of retention. It checks no permissions and keeps nothing in memory.
+#[derive(Clone)]
+pub struct Privacy {
+    source: Arc<dyn JournalSource>,
+    secret: [u8; 32],
+}
+
+impl Privacy {
+    /// `secret` is the store's secret.
+    #[must_use]
+    pub fn new(source: Arc<dyn JournalSource>, secret: &[u8; 32]) -> Self {
+        Self { source, secret: *secret }
+    }
+
+    fn now(&self) -> Time {
+        self.source.runtime().now()
+    }
+
+    fn contacts(&self) -> ContactReader {
+        ContactReader::new(self.source.rows(), self.source.center(), Hasher::new(&self.secret))
+    }
+
+    fn require_level(&self) -> Result<()> {
+        if self.source.center().level < LEVEL { Err(PrivacyError::LevelTooLow) } else { Ok(()) }
+    }
+
+    /// Until the backfill has finished, some conversations of a contact are not linked to it.
+    async fn require_backfill(&self) -> Result<()> {
+        let is_finished = self.contacts().backfill().await?.is_some_and(|backfill| backfill.is_finished);
+        if is_finished { Ok(()) } else { Err(PrivacyError::BackfillRunning) }
+    }
+}
+
+/// Runs a few futures at a time, and returns their results in order.
+async fn concurrently<T>(futures: Vec<impl Future<Output = T>>) -> Vec<T> {
+    stream::iter(futures).buffered(CONCURRENCY).collect().await
+}
+
+/// Like [`concurrently`], but fails with the first error.
+async fn try_concurrently<T>(futures: Vec<impl Future<Output = Result<T>>>) -> Result<Vec<T>> {
+    futures_util::TryStreamExt::try_collect(stream::iter(futures).buffered(CONCURRENCY)).await
+}

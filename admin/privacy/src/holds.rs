@@ -1,0 +1,268 @@
+//! Legal holds: placing and releasing them, and what they cover.
+
+use std::collections::BTreeSet;
+
+use holdfast_core::contact::Contact;
+use holdfast_core::session::Head;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::erasure::Holds;
+use holdfast_core::store::erasure::{self, Marker};
+use holdfast_core::store::rows::ReadError;
+use holdfast_core::types::{ContactId, JournalId, SessionId};
+
+use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
+use crate::rows::{Hold, HoldTarget, Rule, Scope, State, Subject};
+use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
+
+/// The most active holds.
+const HOLDS_MAX: usize = 1_000;
+
+impl HoldTarget {
+    /// The target of a request, which must name exactly one.
+    pub(crate) fn parse(session: Option<&str>, contact: Option<&str>, service: Option<&str>) -> Result<Self> {
+        match (session, contact, service) {
+            (Some(session), None, None) => Ok(Self::Session { session: text::session("session", session)? }),
+            (None, Some(contact), None) => {
+                Ok(Self::Contact { contact: text::contact("contact_id", contact)? })
+            }
+            (None, None, Some(service)) => Ok(Self::Service { service: text::label("service", service)? }),
+            _ => Err(PrivacyError::invalid(
+                "session",
+                "or `contact_id` or `service` is required, and only one",
+            )),
+        }
+    }
+}
+
+impl From<&Hold> for LegalHold {
+    fn from(hold: &Hold) -> Self {
+        let (session, contact_id, service) = match &hold.target {
+            HoldTarget::Session { session } => (Some(session.to_string()), None, None),
+            HoldTarget::Contact { contact } => (None, Some(contact.to_string()), None),
+            HoldTarget::Service { service } => (None, None, Some(service.clone())),
+        };
+        Self {
+            id: hold.id.to_string(),
+            session,
+            contact_id,
+            service,
+            reference: hold.reference.clone(),
+            placed_by: hold.placed_by.clone(),
+            placed_at: text::timestamp(hold.placed_at),
+        }
+    }
+}
+
+impl Privacy {
+    /// The active holds.
+    pub async fn holds(&self) -> Result<LegalHolds> {
+        Ok(LegalHolds { holds: self.state().await?.holds.iter().rev().map(LegalHold::from).collect() })
+    }
+
+    /// Places a hold. Whatever it covers is either protected from now on, or listed in the result.
+    pub async fn place_hold(&self, requester: Requester<'_>, new: &NewLegalHold) -> Result<PlacedHold> {
+        self.require_level()?;
+        let mut hold = Hold {
+            id: text::derive_id("hold", requester),
+            target: HoldTarget::parse(
+                new.session.as_deref(),
+                new.contact_id.as_deref(),
+                new.service.as_deref(),
+            )?,
+            reference: text::label("reference", &new.reference)?,
+            placed_by: requester.name.to_owned(),
+            placed_at: self.now(),
+        };
+        if self.state().await?.holds.iter().all(|known| known.id != hold.id) {
+            self.require_target(&hold.target).await?;
+        }
+        let state = self.add_hold(&hold).await?;
+        if let Some(stored) = state.holds.iter().find(|known| known.id == hold.id) {
+            hold.placed_at = stored.placed_at;
+        }
+        Ok(PlacedHold { already_erasing: self.too_late(&hold, &state).await?, hold: (&hold).into() })
+    }
+
+    /// Stores a hold unless it is stored already.
+    pub(crate) async fn add_hold(&self, hold: &Hold) -> Result<State> {
+        self.update_state(|state| {
+            match state.holds.iter().find(|known| known.id == hold.id) {
+                Some(known) if (&known.target, &known.reference) == (&hold.target, &hold.reference) => {}
+                Some(_) => return Err(PrivacyError::KeyReused),
+                None if state.holds.len() >= HOLDS_MAX => {
+                    return Err(PrivacyError::TooMany { what: "legal holds", limit: HOLDS_MAX });
+                }
+                None => state.holds.push(hold.clone()),
+            }
+            Ok(())
+        })
+        .await
+    }
+
+    /// Releases a hold. Requests and retention then erase what only this hold protected.
+    pub async fn release_hold(&self, id: &str) -> Result<()> {
+        let id = text::id(id).map_err(|_| PrivacyError::NoHold)?;
+        let release = |state: &mut State| {
+            let position = state.holds.iter().position(|hold| hold.id == id).ok_or(PrivacyError::NoHold)?;
+            state.holds.remove(position);
+            state.releases += 1;
+            Ok(())
+        };
+        self.update_state(release).await.map(drop)
+    }
+
+    /// A mistyped id must not pass for a hold.
+    async fn require_target(&self, target: &HoldTarget) -> Result<()> {
+        match target {
+            HoldTarget::Session { session } => self.require_head(*session).await.map(drop),
+            HoldTarget::Contact { contact } => {
+                self.contacts().contact(*contact).await?.map(drop).ok_or(PrivacyError::NoContact)
+            }
+            HoldTarget::Service { service } if self.source.center().services.contains_key(service) => Ok(()),
+            HoldTarget::Service { service } => {
+                let rule = self.read::<Rule>(Scope::Service(service.clone()).key()).await?;
+                rule.map(drop).ok_or(PrivacyError::NoService)
+            }
+        }
+    }
+
+    /// What the hold covers of the batch in `state`, and its own target if that was erased in the meantime.
+    async fn too_late(&self, hold: &Hold, state: &State) -> Result<Vec<String>> {
+        let coverage = Coverage { privacy: self, holds: std::slice::from_ref(hold) };
+        let checks = state.batch.iter().map(|entry| coverage.covers(&entry.subject)).collect();
+        let covered =
+            state.batch.iter().zip(try_concurrently(checks).await?).filter(|(_, is_covered)| *is_covered);
+        let ids = covered.filter_map(|(entry, _)| match &entry.subject {
+            Subject::Conversation { session } => Some(session.to_string()),
+            Subject::Contact { contact, .. } => Some(contact.to_string()),
+            Subject::AgentDay { .. } => None,
+        });
+        let mut ids: BTreeSet<String> = ids.collect();
+        match &hold.target {
+            HoldTarget::Session { session } => {
+                ids.extend(self.marker(*session).await?.map(|_| session.to_string()))
+            }
+            HoldTarget::Contact { contact } => {
+                let erased = self.contacts().profile(*contact).await?.filter(|profile| profile.erased);
+                ids.extend(erased.map(|_| contact.to_string()));
+            }
+            HoldTarget::Service { .. } => {}
+        }
+        Ok(ids.into_iter().collect())
+    }
+
+    /// A conversation's erasure marker.
+    pub(crate) async fn marker(&self, session: SessionId) -> Result<Option<Marker>> {
+        Ok(erasure::marker(&*self.source.rows(), &JournalId::Session(session)).await?)
+    }
+
+    /// The head of a conversation that must exist.
+    pub(crate) async fn require_head(&self, session: SessionId) -> Result<Head> {
+        if self.marker(session).await?.is_some() {
+            return Err(PrivacyError::SessionErased);
+        }
+        self.find_head(session).await?.ok_or(PrivacyError::NoSession)
+    }
+
+    /// A conversation's head or stub. The head of a new conversation is stored a moment after its first event.
+    pub(crate) async fn find_head(&self, session: SessionId) -> Result<Option<Head>> {
+        let reader = self.contacts();
+        if let Some(head) = reader.head(session).await? {
+            return Ok(Some(head));
+        }
+        if let Some(stub) = reader.stub(session).await? {
+            return Ok(Some(stub));
+        }
+        Ok(self.source.conversation(session).await?.map(|journal| journal.replay(session).head()))
+    }
+}
+
+impl Holds for Privacy {
+    fn is_held(&self, session: SessionId) -> Wait<Result<bool, ReadError>> {
+        let privacy = self.clone();
+        Box::pin(async move {
+            let is_held = async {
+                let holds = privacy.state().await?.holds;
+                let is_covered =
+                    Coverage { privacy: &privacy, holds: &holds }.covers_session(session).await?;
+                Ok(is_covered && privacy.marker(session).await?.is_none())
+            };
+            is_held.await.map_err(|error: PrivacyError| ReadError(error.to_string()))
+        })
+    }
+}
+
+/// Decides what some holds cover. It reads only what their kinds need.
+#[derive(Clone, Copy)]
+pub(crate) struct Coverage<'a> {
+    pub privacy: &'a Privacy,
+    pub holds: &'a [Hold],
+}
+
+impl Coverage<'_> {
+    /// No hold covers an agent's day.
+    pub async fn covers(self, subject: &Subject) -> Result<bool> {
+        match subject {
+            Subject::Conversation { session } => self.covers_session(*session).await,
+            Subject::Contact { contact, .. } => self.covers_contact(*contact).await,
+            Subject::AgentDay { .. } => Ok(false),
+        }
+    }
+
+    /// Whether a hold names the conversation, its service, or any member of its contact.
+    pub async fn covers_session(self, session: SessionId) -> Result<bool> {
+        if self.names(&HoldTarget::Session { session }) {
+            return Ok(true);
+        }
+        if self.holds.iter().all(|hold| matches!(hold.target, HoldTarget::Session { .. })) {
+            return Ok(false);
+        }
+        let head = self.privacy.find_head(session).await?;
+        if head
+            .as_ref()
+            .is_some_and(|head| self.names(&HoldTarget::Service { service: head.service.clone() }))
+        {
+            return Ok(true);
+        }
+        if !self.has_contact_holds() {
+            return Ok(false);
+        }
+        // A conversation may have been its own contact when the hold was placed.
+        if self.covers_contact(session.into()).await? {
+            return Ok(true);
+        }
+        let linked = match self.privacy.contacts().link(session).await? {
+            Some(link) => Some(link.contact),
+            None => self.unlinked_contact(session, head.as_ref()).await?,
+        };
+        match linked {
+            Some(contact) => self.covers_contact(contact).await,
+            None => Ok(false),
+        }
+    }
+
+    /// The lack of a link proves nothing until the backfill has finished, and it may have added one meanwhile.
+    async fn unlinked_contact(self, session: SessionId, head: Option<&Head>) -> Result<Option<ContactId>> {
+        self.privacy.require_backfill().await?;
+        let link = self.privacy.contacts().link(session).await?;
+        Ok(link.map(|link| link.contact).or(head.and_then(|head| head.contact_id)))
+    }
+
+    /// Whether a hold names the contact or one that is merged with it.
+    pub async fn covers_contact(self, contact: ContactId) -> Result<bool> {
+        let is_named = |contact| self.names(&HoldTarget::Contact { contact });
+        if !self.has_contact_holds() || is_named(contact) {
+            return Ok(is_named(contact));
+        }
+        let found = self.privacy.contacts().stored_contact(contact).await?;
+        Ok(found.iter().flat_map(Contact::profiles).any(|profile| is_named(profile.id)))
+    }
+
+    fn names(self, target: &HoldTarget) -> bool {
+        self.holds.iter().any(|hold| hold.target == *target)
+    }
+
+    fn has_contact_holds(self) -> bool {
+        self.holds.iter().any(|hold| matches!(hold.target, HoldTarget::Contact { .. }))
+    }
+}

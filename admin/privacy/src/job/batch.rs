@@ -1,0 +1,208 @@
+//! Commits what no hold covers to the `state` row, and erases it. An entry leaves the row only when all its
+//! steps are done, so one that fails is retried without blocking the others.
+
+use std::fmt::Display;
+use std::time::Duration;
+
+use holdfast_core::contact::ContactErasure;
+use holdfast_core::metrics;
+use holdfast_core::session::Refusal;
+use holdfast_core::shard::api::RequestError;
+use holdfast_core::types::JournalId;
+use tokio::sync::MutexGuard;
+
+use super::Job;
+use crate::holds::Coverage;
+use crate::rows::{BatchEntry, Cause, State, Subject};
+use crate::{PrivacyError, Result, concurrently, try_concurrently};
+
+/// The most subjects that are committed at once.
+pub(super) const BATCH: usize = 50;
+/// The most committed entries, including those that have failed.
+const COMMITTED_MAX: usize = 100;
+/// The time per subject: 50 a second.
+const PACE: Duration = Duration::from_millis(20);
+/// Attempts to commit while holds keep changing.
+const COMMIT_ATTEMPTS: usize = 8;
+
+/// The right to erase. Requests and retention take turns.
+pub(super) struct Turn<'a> {
+    job: &'a Job,
+    next_batch: MutexGuard<'a, Duration>,
+}
+
+impl Job {
+    /// Waits for the turn and for the pace, so that the caller can decide just before it commits.
+    pub(super) async fn turn(&self) -> Turn<'_> {
+        let turn = Turn { job: self, next_batch: self.next_batch.lock().await };
+        turn.keep_pace().await;
+        turn
+    }
+}
+
+impl Turn<'_> {
+    async fn keep_pace(&self) {
+        self.job.sleep(self.next_batch.saturating_sub(self.job.clock())).await;
+    }
+
+    /// Erases at most [`BATCH`] subjects, except those that a hold covers. Returns the number of those.
+    pub async fn erase(&mut self, subjects: &[Subject], cause: Cause) -> Result<u64> {
+        self.keep_pace().await;
+        let entries = self.commit(subjects, cause).await?;
+        self.finish(&entries).await?;
+        Ok((subjects.len() - entries.len()) as u64)
+    }
+
+    /// Finishes the entries that an earlier job or a failed attempt has left.
+    pub async fn resume(&mut self) -> Result<()> {
+        let entries = self.job.privacy.state().await?.batch;
+        self.finish(&entries).await
+    }
+
+    /// The entries are stored only if the holds are still those against which they were checked.
+    async fn commit(&self, subjects: &[Subject], cause: Cause) -> Result<Vec<BatchEntry>> {
+        let privacy = &self.job.privacy;
+        for _ in 0..COMMIT_ATTEMPTS {
+            let seen = privacy.state().await?;
+            let checks = subjects.iter().map(|subject| self.admit(&seen, subject, cause)).collect();
+            let entries: Vec<BatchEntry> = try_concurrently(checks).await?.into_iter().flatten().collect();
+            if entries.is_empty() {
+                return Ok(entries);
+            }
+            // An evicted node may have an outdated configuration.
+            self.job.lease.confirm().await;
+            let stored = privacy.update_state(|state| state.commit(&seen, &entries)).await?;
+            if entries.iter().all(|entry| stored.batch.contains(entry)) {
+                return Ok(entries);
+            }
+        }
+        Err(PrivacyError::Unavailable("legal holds keep changing".into()))
+    }
+
+    /// `None` if a hold covers the subject. A hold cannot bring back what is committed or erased.
+    async fn admit(&self, state: &State, subject: &Subject, cause: Cause) -> Result<Option<BatchEntry>> {
+        let privacy = &self.job.privacy;
+        if let Some(entry) = state.batch.iter().find(|entry| entry.subject == *subject) {
+            return Ok(Some(entry.clone()));
+        }
+        let is_erased = match subject {
+            Subject::Conversation { session } => privacy.marker(*session).await?.is_some(),
+            Subject::Contact { contact, .. } => {
+                privacy.contacts().profile(*contact).await?.is_some_and(|profile| profile.erased)
+            }
+            Subject::AgentDay { .. } => false,
+        };
+        let entry =
+            BatchEntry { subject: subject.clone(), cause: if is_erased { Cause::Repair } else { cause } };
+        let is_held = !is_erased && Coverage { privacy, holds: &state.holds }.covers(subject).await?;
+        Ok((!is_held).then_some(entry))
+    }
+
+    /// Runs the steps of committed entries, and removes those that are done. Fails if any is not.
+    async fn finish(&mut self, entries: &[BatchEntry]) -> Result<()> {
+        if entries.is_empty() {
+            return Ok(());
+        }
+        let job = self.job;
+        *self.next_batch = job.clock() + PACE * entries.len() as u32;
+        let stops = concurrently(entries.iter().map(|entry| job.stop(&entry.subject)).collect()).await;
+        let stopped = entries.iter().zip(&stops).filter(|(_, stop)| stop.is_ok());
+        let journals: Vec<JournalId> = stopped.filter_map(|(entry, _)| entry.subject.journal()).collect();
+        let counted = job.ports.finalize_statistics(journals).await;
+        let steps = entries.iter().zip(stops).map(|(entry, stop)| {
+            let is_counted = entry.subject.journal().is_none_or(|journal| counted.contains(&journal));
+            let uncounted = || failure("storing the final statistics", "they are not available yet");
+            job.erase(&entry.subject, stop.and_then(|()| is_counted.then_some(()).ok_or_else(uncounted)))
+        });
+        let results = concurrently(steps.collect()).await;
+        let done =
+            entries.iter().zip(&results).filter_map(|(entry, result)| Some((entry, *result.as_ref().ok()?)));
+        let done: Vec<(&BatchEntry, bool)> = done.collect();
+        let remove = |state: &mut State| {
+            done.iter().for_each(|(entry, was_erased)| state.complete(entry, *was_erased));
+            Ok(())
+        };
+        job.privacy.update_state(remove).await?;
+        done.iter().filter(|(_, was_erased)| *was_erased).for_each(|(entry, _)| count(entry));
+        results.iter().find_map(|result| result.clone().err()).map_or(Ok(()), Err)
+    }
+}
+
+impl Job {
+    async fn stop(&self, subject: &Subject) -> Result<()> {
+        match subject {
+            Subject::Conversation { session } => {
+                let stopped = self.eraser.stop(*session).await;
+                stopped.map(drop).map_err(|error| failure(format!("ending conversation {session}"), error))
+            }
+            Subject::AgentDay { .. } | Subject::Contact { .. } => Ok(()),
+        }
+    }
+
+    /// Returns `false` if the subject turns out to be in use, and is kept.
+    async fn erase(&self, subject: &Subject, earlier_steps: Result<()>) -> Result<bool> {
+        earlier_steps?;
+        match subject.clone() {
+            Subject::Conversation { session } => match self.eraser.erase(JournalId::Session(session)).await {
+                Ok(_) => Ok(true),
+                Err(error) => Err(failure(format!("erasing conversation {session}"), error)),
+            },
+            Subject::AgentDay { agent, run } => match self.eraser.erase(JournalId::Agent(agent, run)).await {
+                Ok(_) => Ok(true),
+                Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(false),
+                Err(error) => Err(failure("erasing an agent's day", error)),
+            },
+            Subject::Contact { contact, keep, unused_since } => {
+                match self.eraser.erase_contact(ContactErasure { contact, keep, unused_since }).await {
+                    Ok(erased) => Ok(!erased.profiles.is_empty()),
+                    Err(error) => Err(failure(format!("erasing contact {contact}"), error)),
+                }
+            }
+        }
+    }
+}
+
+impl State {
+    /// Adds the entries, unless the holds have changed since `seen` was read.
+    fn commit(&mut self, seen: &Self, entries: &[BatchEntry]) -> Result<()> {
+        if self.holds == seen.holds {
+            let new: Vec<_> = entries.iter().filter(|entry| !self.batch.contains(entry)).cloned().collect();
+            if self.batch.len() + new.len() > COMMITTED_MAX {
+                return Err(PrivacyError::Unavailable("earlier erasures keep failing; see the log".into()));
+            }
+            self.batch.extend(new);
+        }
+        Ok(())
+    }
+
+    /// Removes a finished entry, and counts it for the pass.
+    fn complete(&mut self, entry: &BatchEntry, was_erased: bool) {
+        let Some(position) = self.batch.iter().position(|known| known == entry) else { return };
+        self.batch.remove(position);
+        if let Some(pass) = self.pass.as_mut().filter(|_| was_erased && entry.cause == Cause::Retention) {
+            match entry.subject {
+                Subject::Conversation { .. } => pass.conversations += 1,
+                Subject::Contact { .. } => pass.contacts += 1,
+                Subject::AgentDay { .. } => pass.agent_days += 1,
+            }
+        }
+    }
+}
+
+fn count(entry: &BatchEntry) {
+    let why = match entry.cause {
+        Cause::Request => "request",
+        Cause::Retention => "retention",
+        Cause::Repair => return,
+    };
+    let kind = match entry.subject {
+        Subject::Conversation { .. } => "conversation",
+        Subject::Contact { .. } => "contact",
+        Subject::AgentDay { .. } => "agent_day",
+    };
+    metrics::privacy().erased.with_label_values(&[kind, why]).inc();
+}
+
+fn failure(step: impl Display, error: impl Display) -> PrivacyError {
+    PrivacyError::Unavailable(format!("{step} failed: {error}"))
+}

@@ -1,0 +1,145 @@
+//! The maintenance job, which is the only caller of the operations that erase. It may be dropped at any await;
+//! its successor finds everything that it needs in the store.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `batch` | Commits what no hold covers, and erases it |
+//! | `queue` | Chooses the requests to run, and schedules their rechecks |
+//! | `request` | Runs one request, checks the result and signs the certificate |
+//! | `retention` | Follows the configured periods, and starts and finishes passes |
+//! | `pass` | Finds expired conversations, contacts and agents' days |
+
+mod batch;
+mod pass;
+mod queue;
+mod request;
+mod retention;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::join;
+use holdfast_core::metrics;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::erasure::Eraser;
+use holdfast_core::shard::api::background::{Lease, MaintenanceJob};
+use holdfast_core::types::{JournalId, Time};
+use tokio::sync::Mutex;
+
+use crate::api::{Erasure, RetentionPass};
+use crate::{LEVEL, Privacy, PrivacyError};
+
+/// The interval of polling for work.
+const TICK: Duration = Duration::from_secs(1);
+/// The longest pause after a failure. The first is one tick.
+const RETRY_MAX: Duration = Duration::from_secs(60);
+/// How often the job waits for the search indexers before it goes on without the slow ones.
+const PURGE_ATTEMPTS: usize = 3;
+
+/// Work of the job that belongs in the audit log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum JobEvent {
+    /// A request got a certificate.
+    Certified(Box<Erasure>),
+    /// A retention pass has finished.
+    PassFinished(RetentionPass),
+}
+
+/// What the job needs from the statistics and the audit log. An error is the cause as text.
+pub trait JobPorts: Send + Sync + 'static {
+    /// Stores the final statistics of journals. Returns those for which that is done or can never be done.
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>>;
+
+    /// Stores an audit entry.
+    fn audit(&self, event: JobEvent) -> Wait<Result<(), String>>;
+
+    /// Deletes audit entries that are older than `before`.
+    fn expire_audit(&self, before: Time) -> Wait<Result<(), String>>;
+}
+
+/// Runs erasure requests and retention. Register it with the router of every node.
+pub struct PrivacyJob {
+    privacy: Privacy,
+    eraser: Arc<dyn Eraser>,
+    ports: Arc<dyn JobPorts>,
+}
+
+impl PrivacyJob {
+    /// The job does nothing below storage level 3.
+    #[must_use]
+    pub fn new(privacy: Privacy, eraser: Arc<dyn Eraser>, ports: Arc<dyn JobPorts>) -> Self {
+        Self { privacy, eraser, ports }
+    }
+}
+
+impl MaintenanceJob for PrivacyJob {
+    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+        let (privacy, eraser, ports) = (self.privacy.clone(), self.eraser.clone(), self.ports.clone());
+        let job = Job { privacy, eraser, ports, lease, next_batch: Mutex::default() };
+        Box::pin(async move {
+            while job.privacy.source.center().level < LEVEL {
+                job.sleep(TICK).await;
+            }
+            join(job.run_requests(), job.run_retention()).await;
+        })
+    }
+}
+
+/// The job during one lease.
+struct Job {
+    privacy: Privacy,
+    eraser: Arc<dyn Eraser>,
+    ports: Arc<dyn JobPorts>,
+    lease: Arc<dyn Lease>,
+    /// When the next batch may begin, by [`Self::clock`]. The lock is the right to erase.
+    next_batch: Mutex<Duration>,
+}
+
+impl Drop for Job {
+    fn drop(&mut self) {
+        metrics::privacy().erasures_open.set(0);
+        metrics::privacy().retention_paused.set(0);
+    }
+}
+
+impl Job {
+    /// The time since the process started.
+    fn clock(&self) -> Duration {
+        Duration::from_nanos(self.privacy.source.runtime().monotonic())
+    }
+
+    async fn sleep(&self, duration: Duration) {
+        self.privacy.source.runtime().sleep(duration).await;
+    }
+
+    /// Has the search indexers drop erased text, and returns the nodes that have not finished.
+    async fn purge_search(&self) -> Vec<String> {
+        let mut pending = Vec::new();
+        for _ in 0..PURGE_ATTEMPTS {
+            pending = self.eraser.purge_search().await.pending;
+            if pending.is_empty() {
+                break;
+            }
+        }
+        pending
+    }
+}
+
+/// When failed work is tried again, by [`Job::clock`].
+#[derive(Clone, Copy, Default)]
+struct Retry {
+    at: Duration,
+    pause: Duration,
+}
+
+impl Retry {
+    /// Doubles the pause. Only a failure that has lasted for about a minute is logged.
+    fn after_failure(self, now: Duration, what: &str, error: &PrivacyError) -> Self {
+        let pause = (self.pause * 2).clamp(TICK, RETRY_MAX);
+        if pause == RETRY_MAX {
+            tracing::warn!(%error, "{what} is delayed; retrying");
+        }
+        Self { at: now + pause, pause }
+    }
+}

@@ -1,0 +1,294 @@
+//! Finds expired conversations, contacts and agents' days, and erases them.
+
+use holdfast_core::session::RecordState;
+use holdfast_core::shard::next_record_month;
+use holdfast_core::store::codec::decode_agent;
+use holdfast_core::store::contacts::HistoryQuery;
+use holdfast_core::store::reading::{self, Proof};
+use holdfast_core::types::{AgentId, ContactId, JournalId, SessionId, Time};
+
+use super::Job;
+use super::batch::BATCH;
+use crate::holds::Coverage;
+use crate::retention::lists::{MonthList, months};
+use crate::rows::{Cause, FinishedMonth, Rule, Scope, State, Subject};
+use crate::{DAY, PrivacyError, Result, concurrently};
+
+/// List rows per read.
+const PAGE: usize = 500;
+/// How long a month with held conversations is skipped if no hold is released. A split of contacts can also
+/// end a hold's coverage.
+const HELD_MONTH_SKIPPED: u64 = 30 * DAY;
+/// The most failures of one pass that are logged.
+const LOGGED_FAILURES: u64 = 10;
+
+/// Something to erase if its last activity is before the cutoff.
+type Expired = (Subject, Time);
+
+/// What retention does with a conversation or a contact.
+enum Verdict {
+    /// It is erased, or was never stored.
+    Gone,
+    /// It is in use or not old enough.
+    Kept,
+    Held,
+    Expired(Expired),
+}
+
+/// One pass.
+pub(super) struct Walk<'a> {
+    job: &'a Job,
+    pub held: u64,
+    pub failed: u64,
+    /// Counts what was not erased for a reason other than a hold or a failure.
+    kept: u64,
+}
+
+impl<'a> Walk<'a> {
+    /// A pass that has found nothing yet.
+    pub const fn new(job: &'a Job) -> Self {
+        Self { job, held: 0, failed: 0, kept: 0 }
+    }
+
+    /// Applies one rule. A failure is counted and logged, so that it does not keep the other rules from running.
+    pub async fn expire(&mut self, scope: &Scope) {
+        if let Err(error) = self.try_expire(scope).await {
+            self.fail(&error);
+        }
+    }
+
+    async fn try_expire(&mut self, scope: &Scope) -> Result<()> {
+        let Some(cutoff) = self.job.current_cutoff(scope).await? else { return Ok(()) };
+        match scope {
+            Scope::Service(service) => self.conversations(scope, service, cutoff).await,
+            Scope::Contacts => self.contacts(cutoff).await,
+            Scope::AgentDays => self.agent_days(cutoff).await,
+            Scope::Audit => {
+                self.job.lease.confirm().await;
+                self.job.ports.expire_audit(cutoff).await.map_err(PrivacyError::Unavailable)
+            }
+        }
+    }
+
+    fn fail(&mut self, error: &PrivacyError) {
+        self.failed += 1;
+        if self.failed <= LOGGED_FAILURES {
+            tracing::warn!(%error, "retention skipped some data; the next pass retries it");
+        }
+    }
+
+    /// Counts the verdicts, and erases what has expired. Agents' days stop at a failure, which would leave a gap.
+    async fn apply(&mut self, scope: &Scope, verdicts: Vec<Result<Verdict>>) -> Result<()> {
+        let mut expired = Vec::new();
+        for verdict in verdicts {
+            match verdict {
+                Ok(Verdict::Gone) => {}
+                Ok(Verdict::Kept) => self.kept += 1,
+                Ok(Verdict::Held) => self.held += 1,
+                Ok(Verdict::Expired(found)) => expired.push(found),
+                Err(error) => self.fail(&error),
+            }
+        }
+        for batch in expired.chunks(BATCH) {
+            let mut turn = self.job.turn().await;
+            let cutoff = self.job.current_cutoff(scope).await?;
+            let still_expired = batch.iter().filter(|(_, last)| cutoff.is_some_and(|cutoff| *last < cutoff));
+            let subjects: Vec<Subject> = still_expired.map(|(subject, _)| subject.clone()).collect();
+            self.kept += (batch.len() - subjects.len()) as u64;
+            match turn.erase(&subjects, Cause::Retention).await {
+                Ok(held) => self.held += held,
+                Err(error) if *scope == Scope::AgentDays => return Err(error),
+                Err(error) => self.fail(&error),
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the rule still deletes. Asking also keeps the trusted time current during a long walk.
+    async fn may_continue(&self, scope: &Scope) -> Result<bool> {
+        Ok(self.job.current_cutoff(scope).await?.is_some())
+    }
+
+    async fn conversations(&mut self, scope: &Scope, service: &str, cutoff: Time) -> Result<()> {
+        let (job, privacy) = (self.job, &self.job.privacy);
+        let (rule, releases) = (privacy.read::<Rule>(scope.key()).await?, privacy.state().await?.releases);
+        let (Rule { imports, finished, .. }, read_at) = (rule.unwrap_or_default(), privacy.now());
+        let is_valid = |month: &FinishedMonth| {
+            let is_recent = read_at.0.abs_diff(month.read_at.0) < HELD_MONTH_SKIPPED;
+            month.held_at_release.is_none_or(|seen| seen == releases && is_recent)
+        };
+        let mut finished: Vec<FinishedMonth> = finished.into_iter().filter(is_valid).collect();
+        for start in months(cutoff) {
+            if finished.iter().any(|month| month.start == start) {
+                continue;
+            }
+            let (before, mut has_rows) = ((self.held, self.kept + self.failed), false);
+            let mut list = MonthList::new(service, start, (None, cutoff), PAGE);
+            while let Some(page) = list.next(&*privacy.source.rows()).await?.filter(|page| !page.is_empty()) {
+                if !self.may_continue(scope).await? {
+                    return Ok(());
+                }
+                let state = privacy.state().await?;
+                let judge = |session: &SessionId| job.judge_conversation(&state, *session, service, cutoff);
+                let verdicts = concurrently(page.iter().map(judge).collect()).await;
+                self.apply(scope, verdicts).await?;
+                has_rows = true;
+            }
+            // A list row is written a moment after its conversation began.
+            if self.kept + self.failed == before.1 && next_record_month(start).plus(DAY) <= cutoff {
+                let held_at_release = (self.held > before.0).then_some(releases);
+                finished.push(FinishedMonth { start, held_at_release, read_at });
+            }
+            if has_rows {
+                job.store_months(scope, imports, &finished).await?;
+            }
+        }
+        job.store_months(scope, imports, &finished).await
+    }
+
+    async fn contacts(&mut self, cutoff: Time) -> Result<()> {
+        // Until then, a contact can appear to have no conversations.
+        self.job.privacy.require_backfill().await?;
+        let reader = self.job.privacy.contacts();
+        for bucket in 0..=u8::MAX {
+            let mut after = None;
+            loop {
+                let (contacts, next) = reader.changed_before(bucket, after, cutoff).await?;
+                if !contacts.is_empty() && !self.contact_page(&contacts, cutoff).await? {
+                    return Ok(());
+                }
+                after = next;
+                if after.is_none() {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns whether the rule still deletes.
+    async fn contact_page(&mut self, contacts: &[ContactId], cutoff: Time) -> Result<bool> {
+        let (job, state) = (self.job, self.job.privacy.state().await?);
+        let judge = |contact: &ContactId| job.judge_contact(&state, *contact, cutoff);
+        let verdicts = concurrently(contacts.iter().map(judge).collect()).await;
+        self.apply(&Scope::Contacts, verdicts).await?;
+        self.may_continue(&Scope::Contacts).await
+    }
+
+    async fn agent_days(&mut self, cutoff: Time) -> Result<()> {
+        let (job, mut verdicts) = (self.job, Vec::new());
+        for agent in job.privacy.source.agents().await? {
+            match job.expired_days(&agent, cutoff).await {
+                Ok(days) => verdicts.extend(days.into_iter().map(|day| Ok(Verdict::Expired(day)))),
+                Err(error) => self.fail(&error),
+            }
+            if verdicts.len() >= BATCH {
+                self.apply(&Scope::AgentDays, std::mem::take(&mut verdicts)).await?;
+            }
+        }
+        self.apply(&Scope::AgentDays, verdicts).await
+    }
+}
+
+impl Job {
+    /// An import since `imports` was read may have added conversations to these months.
+    async fn store_months(&self, scope: &Scope, imports: u64, finished: &[FinishedMonth]) -> Result<()> {
+        let store = |rule: Option<Rule>| {
+            Ok(rule
+                .filter(|rule| rule.imports == imports)
+                .map(|rule| Rule { finished: finished.to_vec(), ..rule }))
+        };
+        self.privacy.update(scope.key(), store).await.map(drop)
+    }
+
+    async fn judge_conversation(
+        &self,
+        state: &State,
+        id: SessionId,
+        service: &str,
+        cutoff: Time,
+    ) -> Result<Verdict> {
+        let privacy = &self.privacy;
+        let Some(head) = privacy.contacts().head(id).await? else { return Ok(Verdict::Gone) };
+        if head.service != service {
+            return Ok(Verdict::Gone);
+        }
+        let last = head.last_at.max(head.ended.unwrap_or_default());
+        if head.state != RecordState::Closed || last >= cutoff {
+            return Ok(Verdict::Kept);
+        }
+        // Without a record, it either still has deliveries to make or is the rest of an interrupted import.
+        if reading::proof(&*privacy.source.rows(), &JournalId::Session(id)).await?.is_none()
+            && privacy.source.conversation(id).await?.is_some()
+        {
+            return Ok(Verdict::Kept);
+        }
+        let is_held = Coverage { privacy, holds: &state.holds }.covers_session(id).await?;
+        Ok(if is_held {
+            Verdict::Held
+        } else {
+            Verdict::Expired((Subject::Conversation { session: id }, last))
+        })
+    }
+
+    /// The directory checks again under its locks that no member has a conversation or a later change.
+    async fn judge_contact(&self, state: &State, id: ContactId, cutoff: Time) -> Result<Verdict> {
+        let (privacy, reader) = (&self.privacy, self.privacy.contacts());
+        let Some(contact) = reader.stored_contact(id).await?.filter(|contact| contact.id() == id) else {
+            return Ok(Verdict::Gone);
+        };
+        let units = contact.profiles().iter().flat_map(|profile| profile.units.clone()).collect();
+        let history =
+            reader.history(&contact, &HistoryQuery { units, limit: 1, cursor: None, items: false }).await?;
+        if !history.entries.is_empty() {
+            return Ok(Verdict::Kept);
+        }
+        if (Coverage { privacy, holds: &state.holds }).covers_contact(id).await? {
+            return Ok(Verdict::Held);
+        }
+        let subject = Subject::Contact { contact: id, keep: Vec::new(), unused_since: Some(cutoff) };
+        Ok(Verdict::Expired((subject, cutoff.moved(-1))))
+    }
+
+    /// An agent's days that ended before the cutoff, except the newest archived one: the next day starts from it.
+    async fn expired_days(&self, agent: &AgentId, cutoff: Time) -> Result<Vec<Expired>> {
+        let (mut run, mut days) = (self.first_unerased_day(agent).await?, Vec::new());
+        let mut proof = self.day_proof(agent, run).await?;
+        while let Some(current) = proof {
+            proof = self.day_proof(agent, run + 1).await?;
+            if let Proof::Record(record) = current {
+                let day = decode_agent(&record.state).map_err(|error| {
+                    PrivacyError::Unavailable(format!(
+                        "day {run} of agent {} cannot be decoded: {error}",
+                        agent.0
+                    ))
+                })?;
+                if proof.is_none() || day.last_at() >= cutoff {
+                    break;
+                }
+                days.push((Subject::AgentDay { agent: agent.clone(), run }, day.last_at()));
+            }
+            run += 1;
+        }
+        Ok(days)
+    }
+
+    /// Days are committed oldest first and without gaps, so the markers are searched by doubling and halving.
+    async fn first_unerased_day(&self, agent: &AgentId) -> Result<u32> {
+        let (mut first, mut step, mut is_bounded) = (1_u32, 1_u32, false);
+        while step > 0 {
+            let Some(next) = first.checked_add(step) else { break };
+            if matches!(self.day_proof(agent, next - 1).await?, Some(Proof::Erased(_))) {
+                first = next;
+            } else {
+                is_bounded = true;
+            }
+            step = if is_bounded { step / 2 } else { step.saturating_mul(2) };
+        }
+        Ok(first)
+    }
+
+    async fn day_proof(&self, agent: &AgentId, run: u32) -> Result<Option<Proof>> {
+        Ok(reading::proof(&*self.privacy.source.rows(), &JournalId::Agent(agent.clone(), run)).await?)
+    }
+}

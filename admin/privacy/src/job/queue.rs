@@ -1,0 +1,213 @@
+//! Chooses the requests to run, and keeps their entries in the `state` row.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use bytes::Bytes;
+use holdfast_core::contact::EntryId;
+use holdfast_core::metrics;
+
+use super::request::Checked;
+use super::{Job, Retry, TICK};
+use crate::requests::OPEN_MAX;
+use crate::rows::{OpenRequest, Place, RECHECKS, Request, State, Status, after};
+use crate::{PrivacyError, Result};
+
+/// The most requests that share one purge of the search indexes.
+const ROUND: usize = 20;
+/// How long the job leaves a reserved entry to the node that writes its request.
+const RESERVED_FOR: Duration = Duration::from_secs(10);
+/// After this time, a reserved entry without a request is removed.
+const ABANDONED_AFTER: Duration = Duration::from_secs(3_600);
+/// The interval of running a partial request although no hold was released, because a split of contacts can
+/// also end a hold's coverage.
+const PARTIAL_EVERY: Duration = Duration::from_secs(86_400);
+/// The interval of looking for due rechecks.
+const RECHECKS_EVERY: Duration = Duration::from_secs(60);
+/// The most characters of a stored error.
+const ERROR_CHARS: usize = 400;
+
+/// What the job remembers about an entry. Times are those of [`Job::clock`].
+struct Seen {
+    entry: OpenRequest,
+    since: Duration,
+    /// Set after a failure.
+    retry: Option<Retry>,
+}
+
+impl Seen {
+    fn is_due(&self, releases: u64, now: Duration) -> bool {
+        match (self.retry, self.entry.stopped_at_release) {
+            (Some(retry), _) => now >= retry.at,
+            (None, Some(stopped_at)) => stopped_at != releases || now >= self.since + PARTIAL_EVERY,
+            (None, None) => !self.entry.is_reserved || now >= self.since + RESERVED_FOR,
+        }
+    }
+
+    /// Whether it waits for something other than a legal hold.
+    const fn is_running(&self) -> bool {
+        self.retry.is_some() || self.entry.stopped_at_release.is_none()
+    }
+}
+
+#[derive(Default)]
+struct Queue {
+    seen: BTreeMap<EntryId, Seen>,
+    batch_retry: Retry,
+    next_rechecks: Duration,
+}
+
+impl Queue {
+    /// Takes over the entries of the row, and returns those to run now.
+    fn follow(&mut self, state: &State, now: Duration) -> Vec<OpenRequest> {
+        let mut known = std::mem::take(&mut self.seen);
+        for entry in &state.requests {
+            let same = known.remove(&entry.id).filter(|seen| seen.entry == *entry);
+            self.seen.insert(entry.id, same.unwrap_or(Seen { entry: *entry, since: now, retry: None }));
+        }
+        let running = self.seen.values().filter(|seen| seen.is_running()).count();
+        metrics::privacy().erasures_open.set(running as i64);
+        let mut due: Vec<&Seen> =
+            self.seen.values().filter(|seen| seen.is_due(state.releases, now)).collect();
+        due.sort_by_key(|seen| seen.retry.map_or(seen.since, |retry| retry.at));
+        due.into_iter().take(ROUND).map(|seen| seen.entry).collect()
+    }
+}
+
+impl Job {
+    /// Runs requests as they arrive.
+    pub(super) async fn run_requests(&self) {
+        let (mut queue, mut retry) = (Queue::default(), Retry::default());
+        loop {
+            match self.round(&mut queue).await {
+                Ok(count) => {
+                    retry = Retry::default();
+                    self.sleep(if count == ROUND { Duration::ZERO } else { TICK }).await;
+                }
+                Err(error) => {
+                    retry = retry.after_failure(self.clock(), "erasure", &error);
+                    self.sleep(retry.pause).await;
+                }
+            }
+        }
+    }
+
+    /// Runs the requests that are due, and returns their number. Retention waits while they erase.
+    async fn round(&self, queue: &mut Queue) -> Result<usize> {
+        if self.clock() >= queue.next_rechecks {
+            let has_more = self.open_rechecks().await?;
+            queue.next_rechecks = self.clock() + if has_more { TICK } else { RECHECKS_EVERY };
+        }
+        let state = self.privacy.state().await?;
+        let due = queue.follow(&state, self.clock());
+        let has_leftovers = !state.batch.is_empty() && self.clock() >= queue.batch_retry.at;
+        if due.is_empty() && !has_leftovers {
+            return Ok(0);
+        }
+        let (mut turn, mut results) = (self.turn().await, Vec::new());
+        if has_leftovers {
+            queue.batch_retry = match turn.resume().await {
+                Ok(()) => Retry::default(),
+                Err(error) => queue.batch_retry.after_failure(self.clock(), "erasure", &error),
+            };
+        }
+        for entry in &due {
+            results.push(self.run_request(&mut turn, entry.id).await);
+        }
+        drop(turn);
+        let needs_purge = results.iter().flatten().any(Checked::needs_certificate);
+        let search_pending = if needs_purge { self.purge_search().await } else { Vec::new() };
+        for (entry, checked) in due.iter().zip(results) {
+            let result = match checked {
+                Ok(checked) => self.conclude(entry, checked, &search_pending, state.releases).await,
+                Err(error) => Err(error),
+            };
+            if let Some(seen) = queue.seen.get_mut(&entry.id) {
+                self.note_result(seen, result).await;
+            }
+        }
+        Ok(due.len())
+    }
+
+    async fn conclude(
+        &self,
+        entry: &OpenRequest,
+        checked: Checked,
+        pending: &[String],
+        releases: u64,
+    ) -> Result<()> {
+        let next = match self.certify(checked, pending, entry.is_recheck).await? {
+            Status::Complete => None,
+            Status::Partial | Status::Running => Some(OpenRequest {
+                is_reserved: false,
+                is_recheck: false,
+                stopped_at_release: Some(releases),
+                ..*entry
+            }),
+        };
+        self.replace_entry(entry, next).await
+    }
+
+    /// An entry that was opened again in the meantime stays.
+    async fn replace_entry(&self, entry: &OpenRequest, next: Option<OpenRequest>) -> Result<()> {
+        let replace = |state: &mut State| {
+            if let Some(position) = state.requests.iter().position(|open| open == entry) {
+                state.requests.remove(position);
+                state.requests.extend(next);
+            }
+            Ok(())
+        };
+        self.privacy.update_state(replace).await.map(drop)
+    }
+
+    /// A write that fails here is repeated after the next attempt.
+    async fn note_result(&self, seen: &mut Seen, result: Result<()>) {
+        let now = self.clock();
+        let Err(error) = result else {
+            (seen.since, seen.retry) = (now, None);
+            return;
+        };
+        let what = format!("erasure request {}", seen.entry.id);
+        seen.retry = Some(seen.retry.unwrap_or_default().after_failure(now, &what, &error));
+        let noted = if error == PrivacyError::NoErasure && now >= seen.since + ABANDONED_AFTER {
+            self.replace_entry(&seen.entry, None).await
+        } else {
+            let text: String = error.to_string().chars().take(ERROR_CHARS).collect();
+            let note = |request: &mut Request| request.last_error = Some(text.clone());
+            self.privacy.update_request(seen.entry.id, note).await.map(drop)
+        };
+        if let Err(error) = noted {
+            tracing::debug!(%error, "the failure of an erasure request was not stored");
+        }
+    }
+
+    /// Opens the requests whose recheck is due, and returns whether there were any.
+    async fn open_rechecks(&self) -> Result<bool> {
+        let privacy = &self.privacy;
+        let last = privacy.state().await?.rechecked;
+        let page =
+            privacy.page(RECHECKS, last.map_or(Bytes::new(), |last| after(&last.to_bytes())), ROUND).await?;
+        let places = page.rows.iter().filter_map(|row| Place::from_bytes(&row.clustering));
+        let due: Vec<Place> = places.take_while(|place| place.order <= privacy.now().0).collect();
+        let open = |state: &mut State| {
+            // Half of the entries are left for new requests.
+            if state.rechecked == last && state.requests.len() < OPEN_MAX / 2 + state.partial_requests() {
+                for place in &due {
+                    state.open(OpenRequest { is_recheck: true, ..privacy.open_request(place.id) });
+                    state.rechecked = Some(*place);
+                }
+            }
+            Ok(())
+        };
+        if !due.is_empty() {
+            privacy.update_state(open).await?;
+        }
+        Ok(!due.is_empty())
+    }
+}
+
+impl State {
+    fn partial_requests(&self) -> usize {
+        self.requests.iter().filter(|open| open.stopped_at_release.is_some()).count()
+    }
+}

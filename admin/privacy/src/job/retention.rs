@@ -1,0 +1,124 @@
+//! Follows the configured periods, and starts and finishes passes.
+
+use holdfast_core::metrics;
+use holdfast_core::types::Time;
+
+use super::pass::Walk;
+use super::{Job, JobEvent, Retry, TICK};
+use crate::retention::cutoff;
+use crate::retention::rules::{self, Rules};
+use crate::rows::{Pass, Rule, Scope, State};
+use crate::{PrivacyError, Result};
+
+impl Job {
+    /// Runs a pass daily, when a rule takes effect, and when an admin asks for one.
+    pub(super) async fn run_retention(&self) {
+        let (mut retry, mut idle_version) = (Retry::default(), None);
+        loop {
+            retry = match self.retention_tick(&mut idle_version).await {
+                Ok(()) => Retry::default(),
+                Err(error) => retry.after_failure(self.clock(), "retention", &error),
+            };
+            self.sleep(retry.pause.max(TICK)).await;
+        }
+    }
+
+    /// `idle_version` is a configuration version under which there is no rule, so that none need be read.
+    async fn retention_tick(&self, idle_version: &mut Option<u64>) -> Result<()> {
+        let center = self.privacy.source.center();
+        if *idle_version == Some(center.version) && !self.privacy.state().await?.is_pass_requested() {
+            return Ok(());
+        }
+        *idle_version = None;
+        let (state, rules) = self.follow_rules().await?;
+        if state.is_pass_due(self.privacy.now(), self.clock(), rules.values().any(|rule| rule.keep.is_some()))
+        {
+            return self.pass(state.pass_requests, rules).await;
+        }
+        let is_idle = !rules::has_periods(&center) && !rules.values().any(Rule::is_set);
+        *idle_version = is_idle.then_some(center.version);
+        Ok(())
+    }
+
+    /// Brings the stored rules and the trusted time up to date.
+    async fn follow_rules(&self) -> Result<(State, Rules)> {
+        let privacy = &self.privacy;
+        let (mut state, stored) = (privacy.state().await?, privacy.rules().await?);
+        let (center, now) = (privacy.source.center(), privacy.now());
+        let (mut rules, is_paused) = (rules::with_configured(stored, &center), state.is_paused(now));
+        for (scope, rule) in &mut rules {
+            let next = rule.following(scope, &center, now, is_paused);
+            if next == *rule {
+                continue;
+            }
+            self.lease.confirm().await;
+            if next.is_stricter_than(rule) {
+                privacy.request_pass().await?;
+                state = privacy.state().await?;
+            }
+            let follow = |stored: Option<Rule>| {
+                Ok(Some(stored.unwrap_or_default().following(scope, &center, now, is_paused)))
+            };
+            *rule = privacy.update(scope.key(), follow).await?.unwrap_or_default();
+        }
+        let has_rules = rules.values().any(Rule::is_set);
+        if state.next_trusted_time(now, has_rules) != state.trusted_time {
+            let advance = |state: &mut State| {
+                state.trusted_time = state.next_trusted_time(now, has_rules);
+                Ok(())
+            };
+            self.lease.confirm().await;
+            state = privacy.update_state(advance).await?;
+        }
+        let (is_paused, gauge) = (state.is_paused(now), &metrics::privacy().retention_paused);
+        if is_paused && gauge.get() == 0 {
+            tracing::warn!("retention is paused because the clock jumped; an admin must confirm the date");
+        }
+        gauge.set(is_paused.into());
+        Ok((state, rules))
+    }
+
+    /// The time before which the scope's data has expired; `None` if none may be deleted now. A pass asks before
+    /// every batch, so a longer period or a pause stops it at once.
+    pub(super) async fn current_cutoff(&self, scope: &Scope) -> Result<Option<Time>> {
+        let (state, rules) = self.follow_rules().await?;
+        let (center, now) = (self.privacy.source.center(), self.privacy.now());
+        let rule = rules.get(scope).filter(|rule| rule.config <= center.version && !state.is_paused(now));
+        // The configuration may have changed during the reads. This cannot make the rule stricter.
+        let keep = rule.and_then(|rule| rule.following(scope, &center, now, true).keep);
+        Ok(keep.map(|keep| cutoff(now, keep)))
+    }
+
+    /// A pass that was interrupted starts again at the first unfinished month, and keeps its counts.
+    async fn pass(&self, request: u64, rules: Rules) -> Result<()> {
+        let (privacy, started) = (&self.privacy, self.privacy.now());
+        let start = |state: &mut State| {
+            let served = state.pass.map_or(0, |pass| pass.request);
+            let unfinished = state.pass.filter(|pass| pass.finished.is_none());
+            state.pass = Some(unfinished.unwrap_or(Pass { request: served, started, ..Pass::default() }));
+            Ok(())
+        };
+        privacy.update_state(start).await?;
+        let mut walk = Walk::new(self);
+        for (scope, _) in rules.iter().filter(|(_, rule)| rule.keep.is_some()) {
+            walk.expire(scope).await;
+        }
+        let (state, now) = (privacy.state().await?, privacy.now());
+        let Some(pass) = state.pass.filter(|_| !state.is_paused(now)) else { return Ok(()) };
+        if pass.conversations > 0 || pass.contacts > 0 {
+            self.purge_search().await;
+        }
+        let (held, failed, finished) = (walk.held, walk.failed, Some(privacy.now()));
+        let conclude = |pass: Pass| Pass { request, finished, held, failed, ..pass };
+        self.lease.confirm().await;
+        self.ports
+            .audit(JobEvent::PassFinished(conclude(pass).into()))
+            .await
+            .map_err(PrivacyError::Unavailable)?;
+        let finish = |state: &mut State| {
+            state.pass = state.pass.map(conclude);
+            Ok(())
+        };
+        privacy.update_state(finish).await.map(drop)
+    }
+}

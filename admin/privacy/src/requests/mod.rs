@@ -1,0 +1,254 @@
+//! Accepts and lists erasure requests.
+
+mod preview;
+mod transfer;
+
+use bytes::Bytes;
+use holdfast_core::contact::EntryId;
+use holdfast_core::types::{SessionId, Time};
+
+pub use transfer::{Restore, Restored};
+
+use crate::api::{Erasure, ErasureCertificate, ErasurePage, ErasureStatus, NewErasure};
+use crate::rows::{OpenRequest, Place, REQUESTS, Request, RequestTarget, SessionList, State, Status, after};
+use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
+
+/// The most requests that are running or partial.
+pub(crate) const OPEN_MAX: usize = 1_000;
+/// The most conversations of one request.
+const CONVERSATIONS_MAX: usize = 10_000;
+/// Requests per page.
+const PAGE: usize = 50;
+
+impl RequestTarget {
+    fn parse(contact: Option<&str>, session: Option<&str>) -> Result<Self> {
+        match (contact, session) {
+            (Some(contact), None) => Ok(Self::Contact { contact: text::contact("contact_id", contact)? }),
+            (None, Some(session)) => Ok(Self::Session { session: text::session("session", session)? }),
+            _ => Err(PrivacyError::invalid("contact_id", "or `session` is required, but not both")),
+        }
+    }
+}
+
+impl Request {
+    /// A request that has not started. `sessions` must be sorted.
+    fn new(id: EntryId, target: RequestTarget, sessions: &[SessionId], requested_at: Time) -> Self {
+        Self {
+            id,
+            target,
+            reference: String::new(),
+            requested_by: String::new(),
+            requested_at,
+            content: 0,
+            contacts: Vec::new(),
+            digest: text::list_digest(sessions),
+            conversations: sessions.len() as u64,
+            excluded: 0,
+            integrations: Vec::new(),
+            status: Status::Running,
+            erased: 0,
+            held: 0,
+            is_contact_held: false,
+            are_contacts_erased: false,
+            needs_certificate: false,
+            needs_audit: false,
+            certificates: Vec::new(),
+            finished_at: None,
+            rechecked_at: None,
+            last_error: None,
+        }
+    }
+}
+
+impl From<&Request> for Erasure {
+    fn from(request: &Request) -> Self {
+        let (contact_id, session) = match request.target {
+            RequestTarget::Contact { contact } => (Some(contact.to_string()), None),
+            RequestTarget::Session { session } => (None, Some(session.to_string())),
+        };
+        Self {
+            id: request.id.to_string(),
+            contact_id,
+            session,
+            reference: request.reference.clone(),
+            requested_by: request.requested_by.clone(),
+            requested_at: text::timestamp(request.requested_at),
+            status: match request.status {
+                Status::Running => ErasureStatus::Running,
+                Status::Partial => ErasureStatus::Partial,
+                Status::Complete => ErasureStatus::Complete,
+            },
+            conversations: request.conversations,
+            erased: request.erased,
+            held: request.held,
+            excluded: request.excluded,
+            contact_held: request.is_contact_held,
+            certificates: request.certificates.len() as u64,
+            finished_at: request.finished_at.map(text::timestamp),
+            rechecked_at: request.rechecked_at.map(text::timestamp),
+            last_error: request.last_error.clone(),
+        }
+    }
+}
+
+impl Privacy {
+    /// Accepts a request, which fixes its list of conversations. A retry returns the same request.
+    pub async fn request_erasure(&self, requester: Requester<'_>, new: &NewErasure) -> Result<Erasure> {
+        self.require_level()?;
+        let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
+        let reference = text::label("reference", new.reference.as_deref().unwrap_or_default())?;
+        let problem = "is required; send the `count` of the preview (`?dry_run=true`)";
+        let confirmed =
+            new.confirmed_count.ok_or_else(|| PrivacyError::invalid("confirmed_count", problem))?;
+        let excluded = text::sessions("exclude", &new.exclude)?;
+        let (id, content) = (text::derive_id("erasure", requester), content(target, &reference, &excluded));
+        let stored = match self.read::<Request>(Request::key(id)).await? {
+            Some(stored) => stored,
+            None => {
+                let selection = self.select(target, &excluded).await?;
+                let sessions = selection.included();
+                if sessions.len() as u64 != confirmed {
+                    return Err(PrivacyError::CountChanged { confirmed, count: sessions.len() as u64 });
+                }
+                if sessions.is_empty() && selection.contacts.is_empty() {
+                    return Err(PrivacyError::invalid("exclude", "leaves nothing to erase"));
+                }
+                let request = Request {
+                    reference,
+                    requested_by: requester.name.to_owned(),
+                    content,
+                    excluded: selection.excluded(),
+                    integrations: self.integrations(&selection).await?,
+                    contacts: selection.contacts,
+                    ..Request::new(id, target, &sessions, self.now())
+                };
+                self.store_request(request, sessions).await?
+            }
+        };
+        if stored.content != content {
+            return Err(PrivacyError::KeyReused);
+        }
+        self.ensure_open(&stored).await?;
+        Ok((&stored).into())
+    }
+
+    /// Stores a request unless one with its id exists, and returns the stored one. Its entry in the `state` row
+    /// is reserved first, so the job finds the request even if the caller dies before [`Self::ensure_open`].
+    async fn store_request(&self, request: Request, sessions: Vec<SessionId>) -> Result<Request> {
+        self.reserve(request.id).await?;
+        self.insert(request.list_key(), &SessionList { sessions }).await?;
+        self.insert_key((REQUESTS, request.place().to_bytes())).await?;
+        self.insert(Request::key(request.id), &request).await?;
+        self.read(Request::key(request.id)).await?.ok_or_else(|| {
+            PrivacyError::Unavailable("the erasure request was written but cannot be read yet".into())
+        })
+    }
+
+    async fn reserve(&self, id: EntryId) -> Result<()> {
+        let entry = OpenRequest { is_reserved: true, ..self.open_request(id) };
+        let reserve = |state: &mut State| {
+            if state.requests.len() >= OPEN_MAX && state.requests.iter().all(|open| open.id != id) {
+                return Err(PrivacyError::TooMany { what: "open erasure requests", limit: OPEN_MAX });
+            }
+            state.open(entry);
+            Ok(())
+        };
+        self.update_state(reserve).await.map(drop)
+    }
+
+    /// Has the job start on a running request at once. It may exceed the limit, which applies to reservations.
+    async fn ensure_open(&self, request: &Request) -> Result<()> {
+        let entry = self.open_request(request.id);
+        let open = |state: &mut State| {
+            let listed = state.requests.iter().find(|open| open.id == entry.id);
+            if listed.map_or(request.status == Status::Running, |open| open.is_reserved) {
+                state.open(entry);
+            }
+            Ok(())
+        };
+        self.update_state(open).await.map(drop)
+    }
+
+    /// An entry with a new ticket.
+    pub(crate) fn open_request(&self, id: EntryId) -> OpenRequest {
+        let ticket = self.source.runtime().random() as u64;
+        OpenRequest { id, ticket, is_reserved: false, is_recheck: false, stopped_at_release: None }
+    }
+
+    /// Changes a stored request, and returns it.
+    pub(crate) async fn update_request(&self, id: EntryId, change: impl Fn(&mut Request)) -> Result<Request> {
+        let change = move |mut stored: Option<Request>| {
+            stored.iter_mut().for_each(&change);
+            Ok(stored)
+        };
+        self.update(Request::key(id), change).await?.ok_or(PrivacyError::NoErasure)
+    }
+
+    /// The conversations of a request.
+    pub(crate) async fn sessions_of(&self, request: &Request) -> Result<Vec<SessionId>> {
+        let list = self.read::<SessionList>(request.list_key()).await?;
+        let sessions =
+            list.map(|list| list.sessions).filter(|list| text::list_digest(list) == request.digest);
+        sessions.ok_or_else(|| {
+            PrivacyError::Unavailable(format!(
+                "the list of erasure request {} is missing or damaged",
+                request.id
+            ))
+        })
+    }
+
+    async fn request(&self, id: &str) -> Result<Request> {
+        let id = text::id(id).map_err(|_| PrivacyError::NoErasure)?;
+        self.read(Request::key(id)).await?.ok_or(PrivacyError::NoErasure)
+    }
+
+    /// A request and its progress.
+    pub async fn erasure(&self, id: &str) -> Result<Erasure> {
+        Ok((&self.request(id).await?).into())
+    }
+
+    /// The certificates of a request.
+    pub async fn certificate(&self, id: &str) -> Result<ErasureCertificate> {
+        let mut earlier = self.request(id).await?.certificates;
+        Ok(ErasureCertificate { certificate: earlier.pop().ok_or(PrivacyError::NoCertificate)?, earlier })
+    }
+
+    /// One page of requests, newest first.
+    pub async fn erasures(&self, cursor: Option<&str>) -> Result<ErasurePage> {
+        let (requests, cursor) = self.requests(cursor, PAGE).await?;
+        Ok(ErasurePage { erasures: requests.iter().map(Erasure::from).collect(), cursor })
+    }
+
+    /// Entries that an interrupted or repeated call left in the list are skipped.
+    async fn requests(&self, cursor: Option<&str>, limit: usize) -> Result<(Vec<Request>, Option<String>)> {
+        let invalid = || PrivacyError::invalid("cursor", "must be the `cursor` of the previous page");
+        let last = cursor.map(|cursor| Place::from_cursor(cursor).ok_or_else(invalid)).transpose()?;
+        let page =
+            self.page(REQUESTS, last.map_or(Bytes::new(), |last| after(&last.to_bytes())), limit).await?;
+        let places: Vec<Place> =
+            page.rows.iter().filter_map(|row| Place::from_bytes(&row.clustering)).collect();
+        let reads = places.iter().map(|place| self.read::<Request>(Request::key(place.id))).collect();
+        let found = try_concurrently(reads).await?.into_iter().zip(&places);
+        let requests =
+            found.filter_map(|(request, place)| request.filter(|request| request.place() == *place));
+        Ok((requests.collect(), places.last().filter(|_| page.more).map(|last| last.to_cursor())))
+    }
+}
+
+impl State {
+    /// Adds the entry, or replaces the one with its id.
+    pub(crate) fn open(&mut self, entry: OpenRequest) {
+        match self.requests.iter_mut().find(|open| open.id == entry.id) {
+            Some(open) => *open = entry,
+            None => self.requests.push(entry),
+        }
+    }
+}
+
+fn content(target: RequestTarget, reference: &str, excluded: &[SessionId]) -> u128 {
+    let (kind, id) = match target {
+        RequestTarget::Contact { contact } => (b"c", contact.0),
+        RequestTarget::Session { session } => (b"s", session.0),
+    };
+    text::hash(&[kind, &id, reference.as_bytes(), text::list_digest(excluded).as_bytes()])
+}

@@ -1,0 +1,190 @@
+//! Finds what an erasure request covers. It only reads.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_core::center::Center;
+use holdfast_core::center::flow::steps::StepAction;
+use holdfast_core::contact::{Contact, limits};
+use holdfast_core::session::{Head, RecordState};
+use holdfast_core::shard::thread_successor;
+use holdfast_core::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
+use holdfast_core::types::{ContactId, SessionId};
+
+use super::{CONVERSATIONS_MAX, RequestTarget};
+use crate::api::{ErasureCandidate, ErasurePreview, NewErasure};
+use crate::holds::Coverage;
+use crate::{Privacy, PrivacyError, Result, text, try_concurrently};
+
+/// The most integrations that a certificate names.
+pub(super) const INTEGRATIONS_MAX: usize = 100;
+
+const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: CONVERSATIONS_MAX };
+
+struct Candidate {
+    head: Head,
+    is_verified: bool,
+    is_excluded: bool,
+}
+
+type Candidates = BTreeMap<SessionId, Candidate>;
+
+/// The contacts and conversations of a target.
+pub(super) struct Selection {
+    pub contacts: Vec<ContactId>,
+    candidates: Candidates,
+}
+
+impl Selection {
+    /// The conversations that are not excluded, sorted.
+    pub fn included(&self) -> Vec<SessionId> {
+        self.heads().map(|head| head.id).collect()
+    }
+
+    /// The number of excluded conversations.
+    pub fn excluded(&self) -> u64 {
+        (self.candidates.len() - self.heads().count()) as u64
+    }
+
+    fn heads(&self) -> impl Iterator<Item = &Head> {
+        self.candidates.values().filter(|candidate| !candidate.is_excluded).map(|candidate| &candidate.head)
+    }
+}
+
+impl Privacy {
+    /// What a request would cover. It ignores `reference` and `confirmed_count`.
+    pub async fn preview(&self, new: &NewErasure) -> Result<ErasurePreview> {
+        self.require_level()?;
+        let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
+        let selection = self.select(target, &text::sessions("exclude", &new.exclude)?).await?;
+        let holds = self.state().await?.holds;
+        let coverage = Coverage { privacy: self, holds: &holds };
+        let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
+        candidates.sort_by_key(|candidate| Reverse(candidate.head.started));
+        let checks = candidates.iter().map(|candidate| coverage.covers_session(candidate.head.id)).collect();
+        let held = try_concurrently(checks).await?;
+        let contact_held = match selection.contacts.first() {
+            Some(contact) => coverage.covers_contact(*contact).await?,
+            None => false,
+        };
+        let describe =
+            |(Candidate { head, is_verified, is_excluded }, held): (&Candidate, bool)| ErasureCandidate {
+                session: head.id.to_string(),
+                service: head.service.clone(),
+                unit: head.unit.clone(),
+                started: text::timestamp(head.started),
+                verified: *is_verified,
+                open: head.state != RecordState::Closed,
+                held,
+                excluded: *is_excluded,
+            };
+        Ok(ErasurePreview {
+            contacts: selection.contacts.iter().map(ContactId::to_string).collect(),
+            contact_held,
+            count: selection.heads().count() as u64,
+            conversations: candidates.into_iter().zip(held).map(describe).collect(),
+        })
+    }
+
+    /// An excluded id that is not in the list is an error: if it is mistyped, the intended one would be erased.
+    pub(super) async fn select(&self, target: RequestTarget, excluded: &[SessionId]) -> Result<Selection> {
+        let (contacts, mut candidates) = match target {
+            RequestTarget::Session { session } => (Vec::new(), self.thread(session).await?),
+            RequestTarget::Contact { contact } => {
+                self.require_backfill().await?;
+                let contact = self.contacts().contact(contact).await?.ok_or(PrivacyError::NoContact)?;
+                let members = contact.profiles().iter().map(|profile| profile.id).collect();
+                (members, self.history(&contact).await?)
+            }
+        };
+        for session in excluded {
+            let problem =
+                || PrivacyError::invalid("exclude", format!("names {session}, which is not in the preview"));
+            candidates.get_mut(session).ok_or_else(problem)?.is_excluded = true;
+        }
+        Ok(Selection { contacts, candidates })
+    }
+
+    async fn history(&self, contact: &Contact) -> Result<Candidates> {
+        let mut units: Vec<String> = self.source.center().units.keys().cloned().collect();
+        units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
+        let mut query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: false };
+        let (reader, mut found) = (self.contacts(), Candidates::new());
+        loop {
+            let page = reader.history(contact, &query).await?;
+            found.extend(page.entries.into_iter().filter_map(|entry| match entry {
+                HistoryEntry::Conversation { head, verified } => {
+                    Some((head.id, Candidate { head: *head, is_verified: verified, is_excluded: false }))
+                }
+                HistoryEntry::Item(_) => None,
+            }));
+            if found.len() > CONVERSATIONS_MAX {
+                return Err(TOO_LARGE);
+            }
+            query.cursor = page.cursor;
+            if query.cursor.is_none() {
+                return Ok(found);
+            }
+        }
+    }
+
+    /// The conversations of a thread that are not erased yet. It also walks on from the named conversation,
+    /// because a restored backup can lack an earlier one.
+    async fn thread(&self, session: SessionId) -> Result<Candidates> {
+        let named = self.require_head(session).await?;
+        let (hasher, reader) = (Hasher::new(&self.secret), self.contacts());
+        let (mut found, mut visited) = (Candidates::new(), BTreeSet::new());
+        for mut next in [named.thread.unwrap_or(session), session] {
+            while visited.insert(next) {
+                if visited.len() > CONVERSATIONS_MAX {
+                    return Err(TOO_LARGE);
+                }
+                if self.marker(next).await?.is_none() {
+                    let Some(head) = self.find_head(next).await? else { break };
+                    let is_verified = reader.link(next).await?.is_some_and(|link| link.verified);
+                    found.insert(next, Candidate { head, is_verified, is_excluded: false });
+                }
+                next = thread_successor(&hasher, next);
+            }
+        }
+        Ok(found)
+    }
+
+    /// The integrations that were configured for the conversations when they began, or are now.
+    pub(super) async fn integrations(&self, selection: &Selection) -> Result<Vec<String>> {
+        let channels = selection.heads().filter_map(|head| head.channel.as_ref());
+        let mut names: BTreeSet<String> = channels.map(|channel| format!("channel.{channel}")).collect();
+        let services: BTreeSet<(u64, &String)> =
+            selection.heads().map(|head| (head.config, &head.service)).collect();
+        for (version, service) in services {
+            names.extend(integrations_of(&self.source.center(), service));
+            if let Some(center) = self.source.center_version(version).await? {
+                names.extend(integrations_of(&center, service));
+            }
+        }
+        Ok(names.into_iter().take(INTEGRATIONS_MAX).collect())
+    }
+}
+
+/// The tables of `center.toml` through which a service's conversations can leave Holdfast.
+fn integrations_of(center: &Center, service: &str) -> Vec<String> {
+    let subscribed = center.webhooks.iter().filter(|(_, webhook)| {
+        webhook.subscription.as_ref().is_some_and(|subscription| subscription.covers(service))
+    });
+    let flow = center.services.get(service).and_then(|service| center.flows.get(service.flow.as_ref()?));
+    let steps = flow.into_iter().flat_map(|flow| &flow.steps).filter_map(|step| match &step.verb {
+        StepAction::Bot(bot) => Some(format!("bot.{bot}")),
+        StepAction::Queue(queue) => queue.bot.as_ref().map(|bot| format!("bot.{bot}")),
+        StepAction::Call(call) => Some(format!("webhook.{}", call.to)),
+        StepAction::Pass
+        | StepAction::Say(_)
+        | StepAction::Set(_)
+        | StepAction::Ask(_)
+        | StepAction::Mail(_)
+        | StepAction::Wait(_)
+        | StepAction::Close(_) => None,
+    });
+    let shared = [center.mail.as_ref().map(|_| "mail"), center.push.as_ref().map(|_| "push")];
+    let webhooks = subscribed.map(|(name, _)| format!("webhook.{name}"));
+    webhooks.chain(steps).chain(shared.into_iter().flatten().map(str::to_owned)).collect()
+}

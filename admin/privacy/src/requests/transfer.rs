@@ -1,0 +1,219 @@
+//! Exports holds and requests, and restores them after a backup was restored or in another store.
+
+use holdfast_core::contact::{EntryId, limits};
+use holdfast_core::types::{ContactId, SessionId};
+
+use super::preview::INTEGRATIONS_MAX;
+use super::{CONVERSATIONS_MAX, Request, RequestTarget, Status};
+use crate::api::{ExportedErasure, LegalHold, PrivacyRecord, PrivacyRecords};
+use crate::certificate::{CERTIFICATE_BYTES, CERTIFICATES_MAX, append};
+use crate::rows::{Hold, HoldTarget};
+use crate::{Privacy, PrivacyError, Result, text};
+
+/// Requests per page. One has at most about 500 KB.
+const PAGE: usize = 20;
+
+/// The requester and the reference of the requests that an import creates.
+const IMPORT: &str = "records import";
+
+/// What [`Privacy::restore`] does with a request that the store already has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Restore {
+    /// Nothing.
+    Move,
+    /// Runs it again.
+    Replay,
+}
+
+/// The result of [`Privacy::restore`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = ReplayOutcome)]
+pub enum Restored {
+    /// The store lacked the hold or request. A request now runs.
+    Added,
+    /// The store already has it.
+    Unchanged,
+    /// The store already has the request, which now runs again.
+    Repeated,
+}
+
+enum Parsed {
+    Hold(Hold),
+    Request(Box<Request>, Vec<SessionId>),
+}
+
+impl Privacy {
+    /// One page of all holds and requests.
+    pub async fn export(&self, cursor: Option<&str>) -> Result<PrivacyRecords> {
+        let holds = if cursor.is_none() { self.state().await?.holds } else { Vec::new() };
+        let mut records: Vec<_> =
+            holds.iter().map(|hold| PrivacyRecord { hold: Some(hold.into()), erasure: None }).collect();
+        let (requests, cursor) = self.requests(cursor, PAGE).await?;
+        for request in requests {
+            let erasure = ExportedErasure {
+                request: (&request).into(),
+                contacts: request.contacts.iter().map(ContactId::to_string).collect(),
+                sessions: self.sessions_of(&request).await?.iter().map(SessionId::to_string).collect(),
+                sessions_sha256: request.digest,
+                integrations: request.integrations,
+                certificates: request.certificates,
+            };
+            records.push(PrivacyRecord { hold: None, erasure: Some(erasure) });
+        }
+        Ok(PrivacyRecords { records, cursor })
+    }
+
+    /// Whether the store has this hold or request.
+    pub async fn contains(&self, record: &PrivacyRecord) -> Result<bool> {
+        Ok(match parse(record)? {
+            Parsed::Hold(hold) => self.state().await?.holds.contains(&hold),
+            Parsed::Request(request, _) => {
+                let stored = self.read::<Request>(Request::key(request.id)).await?;
+                stored.is_some_and(|stored| stored.digest == request.digest)
+            }
+        })
+    }
+
+    /// Stores an exported hold or request. The caller must restore all holds before the first request.
+    pub async fn restore(&self, record: &PrivacyRecord, mode: Restore) -> Result<Restored> {
+        self.require_level()?;
+        match parse(record)? {
+            Parsed::Hold(hold) => {
+                let is_known = self.state().await?.holds.iter().any(|known| known.id == hold.id);
+                self.add_hold(&hold).await?;
+                Ok(if is_known { Restored::Unchanged } else { Restored::Added })
+            }
+            Parsed::Request(request, sessions) => self.restore_request(*request, sessions, mode).await,
+        }
+    }
+
+    /// Erases conversations that an import found to be erased in its source. Holds apply as to any request.
+    pub async fn erase_imported(&self, mut sessions: Vec<SessionId>) -> Result<()> {
+        self.require_level()?;
+        sessions.sort_unstable();
+        sessions.dedup();
+        for sessions in sessions.chunks(CONVERSATIONS_MAX) {
+            let id = EntryId(text::hash(&[b"import", text::list_digest(sessions).as_bytes()]));
+            let request =
+                Request::new(id, RequestTarget::Session { session: sessions[0] }, sessions, self.now());
+            let request = Request { reference: IMPORT.into(), requested_by: IMPORT.into(), ..request };
+            self.restore_request(request, sessions.to_vec(), Restore::Move).await?;
+        }
+        Ok(())
+    }
+
+    async fn restore_request(
+        &self,
+        request: Request,
+        sessions: Vec<SessionId>,
+        mode: Restore,
+    ) -> Result<Restored> {
+        let (stored, restored) = match (self.read::<Request>(Request::key(request.id)).await?, mode) {
+            (None, Restore::Move | Restore::Replay) => {
+                (self.store_request(request, sessions).await?, Restored::Added)
+            }
+            (Some(stored), _)
+                if (&stored.digest, &stored.contacts) != (&request.digest, &request.contacts) =>
+            {
+                return Err(PrivacyError::invalid(
+                    "sessions",
+                    "differs from the stored request with this id",
+                ));
+            }
+            (Some(stored), Restore::Move) => (stored, Restored::Unchanged),
+            (Some(_), Restore::Replay) => {
+                self.reserve(request.id).await?;
+                let reopen = |stored: &mut Request| {
+                    (stored.status, stored.are_contacts_erased) = (Status::Running, false);
+                    request.certificates.iter().for_each(|known| append(&mut stored.certificates, known));
+                };
+                (self.update_request(request.id, reopen).await?, Restored::Repeated)
+            }
+        };
+        self.ensure_open(&stored).await?;
+        Ok(restored)
+    }
+}
+
+impl PrivacyRecord {
+    /// Checks the record without a store.
+    pub fn validate(&self) -> Result<()> {
+        parse(self).map(drop)
+    }
+}
+
+fn parse(record: &PrivacyRecord) -> Result<Parsed> {
+    match (&record.hold, &record.erasure) {
+        (Some(hold), None) => parse_hold(hold).map(Parsed::Hold),
+        (None, Some(erasure)) => parse_erasure(erasure),
+        _ => Err(PrivacyError::invalid("hold", "or `erasure` is required, but not both")),
+    }
+}
+
+fn parse_hold(hold: &LegalHold) -> Result<Hold> {
+    Ok(Hold {
+        id: text::id(&hold.id)?,
+        target: HoldTarget::parse(
+            hold.session.as_deref(),
+            hold.contact_id.as_deref(),
+            hold.service.as_deref(),
+        )?,
+        reference: text::label("reference", &hold.reference)?,
+        placed_by: text::label("placed_by", &hold.placed_by)?,
+        placed_at: text::time("placed_at", &hold.placed_at)?,
+    })
+}
+
+fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
+    let ExportedErasure { request, contacts, sessions, sessions_sha256, integrations, certificates } =
+        exported;
+    for (field, count, limit) in [
+        ("sessions", sessions.len(), CONVERSATIONS_MAX),
+        ("contacts", contacts.len(), limits::MEMBERS + 1),
+        ("integrations", integrations.len(), INTEGRATIONS_MAX),
+        ("certificates", certificates.len(), CERTIFICATES_MAX),
+    ] {
+        if count > limit {
+            return Err(PrivacyError::invalid(field, format!("may have at most {limit} entries")));
+        }
+    }
+    if certificates.iter().any(|certificate| certificate.len() > CERTIFICATE_BYTES) {
+        return Err(PrivacyError::invalid(
+            "certificates",
+            format!("may have {CERTIFICATE_BYTES} bytes each"),
+        ));
+    }
+    let sessions = text::sessions("sessions", sessions)?;
+    let target = RequestTarget::parse(request.contact_id.as_deref(), request.session.as_deref())?;
+    let requested_at = text::time("requested_at", &request.requested_at)?;
+    let parsed = Request {
+        reference: text::label("reference", &request.reference)?,
+        requested_by: text::label("requested_by", &request.requested_by)?,
+        contacts: contacts.iter().map(|id| text::contact("contacts", id)).collect::<Result<_>>()?,
+        excluded: request.excluded,
+        integrations: integrations
+            .iter()
+            .map(|name| text::label("integrations", name))
+            .collect::<Result<_>>()?,
+        held: request.held,
+        is_contact_held: request.contact_held,
+        certificates: certificates.clone(),
+        finished_at: request.finished_at.as_deref().map(|at| text::time("finished_at", at)).transpose()?,
+        ..Request::new(text::id(&request.id)?, target, &sessions, requested_at)
+    };
+    if parsed.digest != *sessions_sha256 {
+        return Err(PrivacyError::invalid(
+            "sessions",
+            "does not match `sessions_sha256`; the export is damaged",
+        ));
+    }
+    let is_consistent = match target {
+        RequestTarget::Contact { contact } => parsed.contacts.contains(&contact),
+        RequestTarget::Session { .. } => parsed.contacts.is_empty(),
+    };
+    if !is_consistent {
+        return Err(PrivacyError::invalid("contacts", "does not match `contact_id`; the export is damaged"));
+    }
+    Ok(Parsed::Request(Box::new(parsed), sessions))
+}

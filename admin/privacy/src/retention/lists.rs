@@ -1,0 +1,42 @@
+//! Reads the monthly lists of a service's conversations.
+
+use bytes::Bytes;
+use holdfast_core::shard::{FIRST_RECORD, next_record_month, record_month};
+use holdfast_core::store::journal::record::{index_partition, parse_index_key};
+use holdfast_core::store::rows::{Rows, Slice, Table};
+use holdfast_core::types::{JournalId, SessionId, Time};
+
+use crate::Result;
+use crate::rows::{after, slice};
+
+/// The start of each month that lists conversations up to `newest`, oldest first. The first month also lists
+/// all older ones.
+pub fn months(newest: Time) -> Vec<Time> {
+    let next = |start: &Time| Some(next_record_month(*start)).filter(|next| *next <= newest);
+    std::iter::successors(Some(FIRST_RECORD), next).collect()
+}
+
+/// The unread part of one month's list.
+pub struct MonthList(Option<Slice>);
+
+impl MonthList {
+    /// The conversations that started at or before `newest` and after `oldest`, in pages of `limit`.
+    pub fn new(service: &str, month: Time, (oldest, newest): (Option<Time>, Time), limit: usize) -> Self {
+        let key = |at: Time| Bytes::copy_from_slice(&(u64::MAX - at.0).to_be_bytes());
+        let partition = index_partition(&format!("service:{service}"), &record_month(month));
+        Self(Some(Slice { to: oldest.map(key), ..slice(Table::RecordIndex, partition, key(newest), limit) }))
+    }
+
+    /// The next page; `None` after the last.
+    pub async fn next(&mut self, rows: &dyn Rows) -> Result<Option<Vec<SessionId>>> {
+        let Some(slice) = self.0.clone() else { return Ok(None) };
+        let page = rows.read(slice.clone()).await?;
+        let last = page.rows.last().filter(|_| page.more);
+        self.0 = last.map(|last| Slice { from: after(&last.clustering), ..slice });
+        let sessions = page.rows.iter().filter_map(|row| match parse_index_key(&row.clustering) {
+            Ok((_, JournalId::Session(session))) => Some(session),
+            Ok((_, JournalId::Agent(..))) | Err(_) => None,
+        });
+        Ok(Some(sessions.collect()))
+    }
+}

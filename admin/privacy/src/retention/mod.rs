@@ -1,0 +1,155 @@
+//! The state of retention as admins see and change it. The passes are in `job`.
+
+pub(crate) mod lists;
+pub(crate) mod rules;
+
+use bytes::Bytes;
+use holdfast_core::center::{Center, write_duration};
+use holdfast_core::limits::STORE_PAGE_ROWS;
+use holdfast_core::shard::next_record_month;
+use holdfast_core::store::reading;
+use holdfast_core::store::rows::Table;
+use holdfast_core::types::Time;
+
+use self::lists::{MonthList, months};
+use self::rules::Rules;
+use crate::api::{
+    PendingRetention, RetentionEstimate, RetentionKind, RetentionPass, RetentionRule, RetentionStatus,
+};
+use crate::rows::{Pass, RULES, Rule, Scope, State, decode};
+use crate::{DAY, Privacy, PrivacyError, Result, text};
+
+/// An estimate stops counting here.
+const ESTIMATE_MAX: u64 = 100_000;
+
+/// The time before which data with this period has expired.
+pub(crate) const fn cutoff(now: Time, keep: u64) -> Time {
+    Time(now.0.saturating_sub(keep))
+}
+
+impl From<Pass> for RetentionPass {
+    fn from(pass: Pass) -> Self {
+        let Pass { request: _, started, finished, conversations, contacts, agent_days, held, failed } = pass;
+        let (started_at, finished_at) = (text::timestamp(started), finished.map(text::timestamp));
+        Self { started_at, finished_at, conversations, contacts, agent_days, held, failed }
+    }
+}
+
+fn describe(scope: Scope, rule: &Rule, delay: u64) -> RetentionRule {
+    let (kind, service) = match scope {
+        Scope::Service(service) => (RetentionKind::Conversations, Some(service)),
+        Scope::Contacts => (RetentionKind::Contacts, None),
+        Scope::AgentDays => (RetentionKind::AgentDays, None),
+        Scope::Audit => (RetentionKind::Audit, None),
+    };
+    let pending = rule.pending.map(|pending| PendingRetention {
+        keep: write_duration(pending.keep),
+        effective_at: text::timestamp(pending.since.plus(delay)),
+    });
+    RetentionRule { kind, service, keep: rule.keep.map(write_duration), pending }
+}
+
+impl Privacy {
+    /// The stored rules.
+    pub(crate) async fn rules(&self) -> Result<Rules> {
+        let rows = reading::partition(&*self.source.rows(), Table::Privacy, RULES, Bytes::new()).await?;
+        let known = rows.iter().filter_map(|row| Some((Scope::parse(&row.clustering)?, &row.value)));
+        known.map(|(scope, value)| Ok((scope, decode(value)?))).collect()
+    }
+
+    /// The rules under the active configuration, even if the job has not stored them yet, and their progress.
+    pub async fn retention(&self) -> Result<RetentionStatus> {
+        // The job requests a pass before it stores a stricter rule, so the rules are read first.
+        let (stored, state) = (self.rules().await?, self.state().await?);
+        let (center, now) = (self.source.center(), self.now());
+        let (paused, mut pass_requested, mut described) =
+            (state.is_paused(now), state.is_pass_requested(), Vec::new());
+        for (scope, stored) in rules::with_configured(stored, &center) {
+            let rule = stored.following(&scope, &center, now, paused);
+            pass_requested |= rule.is_stricter_than(&stored);
+            described.extend(rule.is_set().then(|| describe(scope, &rule, rules::delay(&center))));
+        }
+        let pass = state.pass.map(RetentionPass::from);
+        Ok(RetentionStatus { rules: described, paused, now: text::timestamp(now), pass_requested, pass })
+    }
+
+    /// Has the job start a pass, after the one that is running.
+    pub async fn request_pass(&self) -> Result<()> {
+        self.require_level()?;
+        let request = |state: &mut State| {
+            state.pass_requests += 1;
+            Ok(())
+        };
+        self.update_state(request).await.map(drop)
+    }
+
+    /// Ends a pause if `date` agrees with this node's clock. Time zones may make them differ by a day.
+    pub async fn confirm_date(&self, date: &str) -> Result<()> {
+        self.require_level()?;
+        let start = text::time("date", &format!("{}T00:00:00Z", date.trim()))
+            .map_err(|_| PrivacyError::invalid("date", "must be a date such as 2027-01-31"))?;
+        let now = self.now();
+        if (start.0 / DAY).abs_diff(now.0 / DAY) > 1 {
+            let problem = format!(
+                "does not match the server's clock, which shows {}; if that is wrong, correct the clock",
+                text::timestamp(now)
+            );
+            return Err(PrivacyError::invalid("date", problem));
+        }
+        let confirm = |state: &mut State| {
+            state.trusted_time = state.trusted_time.map(|_| now);
+            Ok(())
+        };
+        self.update_state(confirm).await.map(drop)
+    }
+
+    /// Makes retention read a service's months from `oldest` on again. Call it after an import has stored
+    /// conversations.
+    pub async fn note_import(&self, service: &str, oldest: Time) -> Result<()> {
+        let reset = |rule: Option<Rule>| {
+            Ok(rule.map(|mut rule| {
+                rule.imports += 1;
+                rule.finished.retain(|month| next_record_month(month.start) <= oldest);
+                rule
+            }))
+        };
+        self.update(Scope::Service(service.to_owned()).key(), reset).await.map(drop)
+    }
+
+    /// For each service whose `keep` is new or shorter in `new`: how many conversations that would delete.
+    pub async fn estimate(&self, old: &Center, new: &Center) -> Result<Vec<RetentionEstimate>> {
+        let (now, mut estimates) = (self.now(), Vec::new());
+        for (name, service) in &new.services {
+            let previous = old.services.get(name).and_then(|service| service.keep);
+            let Some(keep) = service.keep.filter(|keep| previous != Some(*keep)) else { continue };
+            let in_effect =
+                self.read::<Rule>(Scope::Service(name.clone()).key()).await?.and_then(|rule| rule.keep);
+            if in_effect.is_some_and(|in_effect| in_effect <= keep) {
+                continue;
+            }
+            let count =
+                self.count(name, (in_effect.map(|keep| cutoff(now, keep)), cutoff(now, keep))).await?;
+            estimates.push(RetentionEstimate {
+                service: name.clone(),
+                keep: write_duration(keep),
+                conversations: count.min(ESTIMATE_MAX),
+                capped: count >= ESTIMATE_MAX,
+                effective_at: text::timestamp(now.plus(rules::delay(new))),
+            });
+        }
+        Ok(estimates)
+    }
+
+    async fn count(&self, service: &str, range: (Option<Time>, Time)) -> Result<u64> {
+        let (rows, mut count) = (self.source.rows(), 0);
+        for month in months(range.1).into_iter().rev() {
+            let mut list = MonthList::new(service, month, range, STORE_PAGE_ROWS);
+            while count < ESTIMATE_MAX
+                && let Some(page) = list.next(&*rows).await?
+            {
+                count += page.len() as u64;
+            }
+        }
+        Ok(count)
+    }
+}

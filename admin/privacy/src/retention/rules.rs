@@ -1,0 +1,133 @@
+//! When a configured period takes effect, and when retention runs. No I/O.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use holdfast_core::center::{Center, RETENTION_DELAY};
+use holdfast_core::types::Time;
+
+use crate::rows::{Pending, Rule, Scope, State};
+use crate::{DAY, HOUR};
+
+/// How far the clock may be ahead of the last trusted time before retention pauses.
+const CLOCK_JUMP: u64 = 7 * DAY;
+
+/// A new process runs only requested passes for this long. Its store may be a restored backup, which lacks
+/// newer holds until the operator has replayed them.
+const STARTUP_GRACE: Duration = Duration::from_secs(3_600);
+
+/// Rules by what they apply to.
+pub type Rules = BTreeMap<Scope, Rule>;
+
+/// What a configuration says about a scope.
+enum Configured {
+    Period(u64),
+    Forever,
+    /// The service was removed.
+    Absent,
+}
+
+fn configured(center: &Center, scope: &Scope) -> Configured {
+    let privacy = center.privacy.as_ref();
+    let keep = match scope {
+        Scope::Service(name) => match center.services.get(name) {
+            Some(service) => service.keep,
+            None => return Configured::Absent,
+        },
+        Scope::Contacts => privacy.and_then(|privacy| privacy.contacts_keep),
+        Scope::AgentDays => privacy.and_then(|privacy| privacy.agent_days_keep),
+        Scope::Audit => privacy.and_then(|privacy| privacy.audit_keep),
+    };
+    keep.map_or(Configured::Forever, Configured::Period)
+}
+
+/// The configuration's `retention_delay`.
+pub fn delay(center: &Center) -> u64 {
+    center.privacy.as_ref().map_or(RETENTION_DELAY, |privacy| privacy.retention_delay)
+}
+
+/// Whether the configuration sets any period.
+pub fn has_periods(center: &Center) -> bool {
+    scopes(center).any(|scope| matches!(configured(center, &scope), Configured::Period(_)))
+}
+
+fn scopes(center: &Center) -> impl Iterator<Item = Scope> {
+    center.services.keys().cloned().map(Scope::Service).chain([
+        Scope::Contacts,
+        Scope::AgentDays,
+        Scope::Audit,
+    ])
+}
+
+/// The stored rules, and an empty one for each configured scope that has none.
+pub fn with_configured(mut stored: Rules, center: &Center) -> Rules {
+    for scope in scopes(center) {
+        stored.entry(scope).or_default();
+    }
+    stored
+}
+
+impl Rule {
+    /// The rule under this configuration. A longer period applies at once; a new or shorter one waits, and also
+    /// while the clock is not trusted. A configuration older than the rule changes nothing.
+    pub fn following(&self, scope: &Scope, center: &Center, now: Time, is_paused: bool) -> Self {
+        let (keep, pending) = match configured(center, scope) {
+            _ if center.version < self.config => return self.clone(),
+            Configured::Absent => (self.keep, None),
+            Configured::Forever => (None, None),
+            Configured::Period(keep) if self.keep.is_some_and(|current| keep >= current) => {
+                (Some(keep), None)
+            }
+            Configured::Period(keep) => {
+                let known = self.pending.filter(|pending| pending.keep == keep);
+                let since = known.map_or(now, |pending| pending.since);
+                if !is_paused && now >= since.plus(delay(center)) {
+                    (Some(keep), None)
+                } else {
+                    (self.keep, Some(Pending { keep, since }))
+                }
+            }
+        };
+        let is_same = (keep, pending) == (self.keep, self.pending);
+        Self { keep, pending, config: if is_same { self.config } else { center.version }, ..self.clone() }
+    }
+
+    /// Whether it deletes now or will delete.
+    pub const fn is_set(&self) -> bool {
+        self.keep.is_some() || self.pending.is_some()
+    }
+
+    /// Whether it deletes more than `earlier` did.
+    pub fn is_stricter_than(&self, earlier: &Self) -> bool {
+        self.keep.is_some_and(|keep| earlier.keep.is_none_or(|earlier| keep < earlier))
+    }
+}
+
+impl State {
+    /// Whether the clock has jumped ahead, or no node has run for a week.
+    pub fn is_paused(&self, now: Time) -> bool {
+        self.trusted_time.is_some_and(|trusted| now.since(trusted) > CLOCK_JUMP)
+    }
+
+    /// The trusted time that should be stored now. It follows the clock hourly, unless retention is paused.
+    pub fn next_trusted_time(&self, now: Time, has_rules: bool) -> Option<Time> {
+        let kept =
+            self.trusted_time.filter(|trusted| self.is_paused(now) || trusted.0.abs_diff(now.0) < HOUR);
+        has_rules.then_some(kept.unwrap_or(now))
+    }
+
+    /// Whether a requested pass has not finished.
+    pub fn is_pass_requested(&self) -> bool {
+        self.pass.map_or(self.pass_requests > 0, |pass| pass.request < self.pass_requests)
+    }
+
+    /// Whether a pass should start or continue, in a process that has run for `uptime`.
+    pub fn is_pass_due(&self, now: Time, uptime: Duration, has_periods: bool) -> bool {
+        let is_unfinished = self.pass.is_some_and(|pass| pass.finished.is_none());
+        let is_time = self
+            .pass
+            .is_none_or(|pass| pass.started.0.abs_diff(now.0) >= if pass.failed > 0 { HOUR } else { DAY });
+        let is_scheduled = uptime >= STARTUP_GRACE && (is_unfinished || (has_periods && is_time));
+        !self.is_paused(now) && (is_scheduled || self.is_pass_requested())
+    }
+}

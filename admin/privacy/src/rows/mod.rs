@@ -1,0 +1,167 @@
+//! The rows of the table `privacy`. They change only by compare-and-set, and none is ever deleted. Keys and
+//! field numbers are part of the storage format.
+//!
+//! | Partition | Clustering key | Value |
+//! |---|---|---|
+//! | `state` | Empty | [`State`] |
+//! | `request` and its id | Empty | [`Request`] |
+//! | `request` and its id | The SHA-256 of the list | [`SessionList`] |
+//! | `requests` | Inverted time of the request, id | Nothing |
+//! | `rechecks` | Due time, id | Nothing |
+//! | `retention` | [`Scope`] | [`Rule`] |
+
+mod request;
+mod rule;
+mod state;
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use holdfast_core::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
+use holdfast_core::limits;
+use holdfast_core::store::rows::{self, Slice, Swap, Table};
+use holdfast_core::types::SessionId;
+
+pub use request::{Place, Request, RequestTarget, SessionList, Status};
+pub use rule::{FinishedMonth, Pending, Rule, Scope};
+pub use state::{BatchEntry, Cause, Hold, HoldTarget, OpenRequest, Pass, State, Subject};
+
+use crate::{Privacy, PrivacyError, Result};
+
+const VERSION: u8 = 1;
+
+const STATE: Bytes = Bytes::from_static(b"state");
+/// The list of all requests, newest first.
+pub const REQUESTS: Bytes = Bytes::from_static(b"requests");
+/// The requests whose final check is to be repeated, by due time.
+pub const RECHECKS: Bytes = Bytes::from_static(b"rechecks");
+/// The retention rules.
+pub const RULES: Bytes = Bytes::from_static(b"retention");
+
+/// Attempts of one change while other writers win, and the longest pause between them in milliseconds.
+const ATTEMPTS: u64 = 24;
+const PAUSE_MAX: u64 = 200;
+
+/// A partition and a clustering key.
+pub type Key = (Bytes, Bytes);
+
+/// The value of a row whose key says everything.
+#[derive(Row)]
+struct Listed {
+    #[store(1)]
+    is_listed: bool,
+}
+
+fn encode(value: &impl Row<Store>) -> Bytes {
+    let mut out = Vec::new();
+    Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(value));
+    out.into()
+}
+
+/// Decodes a row's value.
+pub fn decode<T: Row<Store>>(value: &[u8]) -> Result<T> {
+    let decoded = Fields::<Store>::read(VERSION, value).and_then(|row| row.flatten());
+    decoded.map_err(|error| PrivacyError::Unavailable(format!("a privacy row cannot be decoded: {error}")))
+}
+
+fn put_ids<T: Copy>(row: &mut Writer<'_, Store>, key: u64, ids: &[T], bytes: impl Fn(T) -> [u8; 16]) {
+    row.bytes(key, &ids.iter().flat_map(|id| bytes(*id)).collect::<Vec<u8>>());
+}
+
+fn get_ids<T>(row: &Fields<'_, Store>, key: u64, id: impl Fn([u8; 16]) -> T) -> Decoded<Vec<T>> {
+    let (ids, []) = row.bytes(key)?.as_chunks::<16>() else { return Err(DecodeError::Malformed(key)) };
+    Ok(ids.iter().copied().map(id).collect())
+}
+
+fn put_sessions(sessions: &[SessionId], row: &mut Writer<'_, Store>, key: u64) {
+    put_ids(row, key, sessions, |session| session.0);
+}
+
+fn get_sessions(row: &Fields<'_, Store>, key: u64) -> Decoded<Vec<SessionId>> {
+    get_ids(row, key, SessionId)
+}
+
+/// The smallest clustering key after this one.
+pub fn after(key: &[u8]) -> Bytes {
+    [key, &[0]].concat().into()
+}
+
+impl Privacy {
+    /// Reads a row.
+    pub(crate) async fn read<T: Row<Store>>(&self, key: Key) -> Result<Option<T>> {
+        self.read_bytes(key).await?.map(|value| decode(&value)).transpose()
+    }
+
+    async fn read_bytes(&self, (partition, clustering): Key) -> Result<Option<Bytes>> {
+        let to = Some(after(&clustering));
+        let slice = Slice { to, ..slice(Table::Privacy, partition, clustering, 1) };
+        Ok(self.source.rows().read(slice).await?.rows.pop().map(|row| row.value))
+    }
+
+    /// Applies `change` to a row, again whenever another writer was faster, and returns what is then stored.
+    /// Nothing is written if `change` returns `None` or the same value.
+    pub(crate) async fn update<T: Row<Store>>(
+        &self,
+        key: Key,
+        mut change: impl FnMut(Option<T>) -> Result<Option<T>>,
+    ) -> Result<Option<T>> {
+        let (rows, runtime) = (self.source.rows(), self.source.runtime());
+        let mut stored = self.read_bytes(key.clone()).await?;
+        for attempt in 1..=ATTEMPTS {
+            let current = || stored.as_deref().map(decode).transpose();
+            let Some(changed) = change(current()?)? else { return current() };
+            let value = encode(&changed);
+            if stored.as_ref() == Some(&value) {
+                return Ok(Some(changed));
+            }
+            match rows.compare_and_set(Table::Privacy, key.clone(), stored, value).await? {
+                Swap::Won => return Ok(Some(changed)),
+                Swap::Lost(found) if attempt == 1 => stored = found,
+                Swap::Lost(_) => {
+                    let pause = runtime.random() % u128::from(PAUSE_MAX * attempt / ATTEMPTS);
+                    runtime.sleep(Duration::from_millis(pause as u64)).await;
+                    stored = self.read_bytes(key.clone()).await?;
+                }
+            }
+        }
+        Err(PrivacyError::Unavailable("too many concurrent changes of holds and erasure requests".into()))
+    }
+
+    /// Writes a row unless it exists.
+    pub(crate) async fn insert(&self, key: Key, value: &impl Row<Store>) -> Result<()> {
+        let write = self.source.rows().compare_and_set(Table::Privacy, key, None, encode(value));
+        Ok(write.await.map(drop)?)
+    }
+
+    /// Adds a key to [`REQUESTS`] or [`RECHECKS`].
+    pub(crate) async fn insert_key(&self, key: Key) -> Result<()> {
+        self.insert(key, &Listed { is_listed: true }).await
+    }
+
+    /// Reads some rows of a partition.
+    pub(crate) async fn page(&self, partition: Bytes, from: Bytes, limit: usize) -> Result<rows::Page> {
+        Ok(self.source.rows().read(slice(Table::Privacy, partition, from, limit)).await?)
+    }
+
+    /// Reads the `state` row.
+    pub(crate) async fn state(&self) -> Result<State> {
+        Ok(self.read((STATE, Bytes::new())).await?.unwrap_or_default())
+    }
+
+    /// Like [`Self::update`], for the `state` row.
+    pub(crate) async fn update_state(
+        &self,
+        mut change: impl FnMut(&mut State) -> Result<()>,
+    ) -> Result<State> {
+        let change = move |stored: Option<State>| {
+            let mut state = stored.unwrap_or_default();
+            change(&mut state).map(|()| Some(state))
+        };
+        Ok(self.update((STATE, Bytes::new()), change).await?.unwrap_or_default())
+    }
+}
+
+/// At most `limit` rows from a clustering key on.
+pub fn slice(table: Table, partition: Bytes, from: Bytes, limit: usize) -> Slice {
+    Slice { table, partition, from, to: None, limit, bytes: limits::PAGE_BYTES, reverse: false }
+}
