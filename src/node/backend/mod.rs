@@ -11,6 +11,7 @@ mod files;
 #[cfg(test)]
 mod maps;
 mod pods;
+mod privacy;
 mod sample;
 mod watch;
 
@@ -100,7 +101,9 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
     let audit_log = start_audit_log(settings, &*router);
-    router.maintain(Arc::new(MaintenanceTask::new(router.journals())));
+    let statistics = MaintenanceTask::new(router.journals());
+    privacy::start(&*router, statistics.finalizer(), audit_log.clone());
+    router.maintain(Arc::new(statistics));
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());

@@ -87,6 +87,9 @@ pub enum Command {
     /// Check, rebuild and export the statistics behind the reports.
     #[command(subcommand)]
     Statistics(statistics::Command),
+    /// Save and replay legal holds and erasure requests, and verify erasure certificates.
+    #[command(subcommand)]
+    Erasure(admin::erasure::Command),
     /// Test masking rules against sample text.
     #[command(subcommand)]
     Mask(mask::Mask),
@@ -305,6 +308,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Flow(command) => flow::run(command),
         Command::Routing(command) => routing::run(&command),
         Command::Statistics(command) => statistics::run(&command),
+        Command::Erasure(command) => admin::erasure::run(&command),
         Command::Mask(command) => mask::run(&command),
         Command::Cluster(command) => cluster::run(&command),
         Command::Schema(command) => schema::run(command),

@@ -6,6 +6,7 @@ mod agents;
 pub mod audit;
 mod extract;
 pub mod guard;
+pub mod privacy;
 
 use utoipa_axum::router::OpenApiRouter;
 
@@ -24,11 +25,14 @@ pub fn routes() -> Routes {
         // One line per resource.
         .merge(agents::routes())
         .merge(audit::routes())
+        .merge(privacy::routes())
 }
 
 /// The routes that only the ops listener serves. They are described in its OpenAPI document.
 pub fn ops_routes() -> Routes {
     OpenApiRouter::new()
+        // One line per resource.
+        .merge(privacy::ops_routes())
 }
 
 /// Whether a path belongs to the admin API.

@@ -1,0 +1,61 @@
+//! `/v1/admin/retention`. The periods themselves are part of the configuration.
+
+use axum::Json;
+use axum::http::StatusCode;
+use holdfast_privacy::api::{DateConfirmation, RetentionStatus};
+
+use super::privacy;
+use crate::edge::auth::Staff;
+use crate::edge::http::Body;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::admin::require_level;
+use crate::json::errors::Problem;
+
+pub(super) fn routes() -> Routes {
+    handlers![get_retention, start_retention_pass, confirm_retention_date]
+}
+
+/// Get the retention rules and their progress
+#[utoipa::path(get, path = "/v1/admin/retention", tag = "admin",
+    responses((status = 200, body = RetentionStatus), (status = 409, description = "level_too_low")))]
+async fn get_retention(shared: SharedState, router: StaffBackend) -> Result<Json<RetentionStatus>, Problem> {
+    require_level(&shared.router.center())?;
+    Ok(Json(privacy(router.as_ref()).retention().await?))
+}
+
+/// Start a retention pass now
+///
+/// It applies only the periods that are in effect, and has finished when `pass_requested` is false again. A retry
+/// is safe.
+#[utoipa::path(post, path = "/v1/admin/retention/passes", tag = "admin",
+    responses((status = 202, body = RetentionStatus), (status = 409, description = "level_too_low")))]
+async fn start_retention_pass(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+) -> Result<(StatusCode, Json<RetentionStatus>), Problem> {
+    require_level(&shared.router.center())?;
+    let privacy = privacy(router.as_ref());
+    shared.audit_change(caller.event("retention_start"), async { Ok(privacy.request_pass().await?) }).await?;
+    Ok((StatusCode::ACCEPTED, Json(privacy.retention().await?)))
+}
+
+/// Confirm the date after a clock jump
+///
+/// Retention pauses when the clock is more than seven days ahead of its last activity. This resumes it. A retry
+/// is safe.
+#[utoipa::path(post, path = "/v1/admin/retention/confirm-date", tag = "admin", request_body = DateConfirmation,
+    responses((status = 200, body = RetentionStatus), (status = 409, description = "level_too_low"),
+        (status = 422, description = "malformed_field")))]
+async fn confirm_retention_date(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Body(body): Body<DateConfirmation>,
+) -> Result<Json<RetentionStatus>, Problem> {
+    require_level(&shared.router.center())?;
+    let privacy = privacy(router.as_ref());
+    let confirm = async { Ok(privacy.confirm_date(&body.date).await?) };
+    shared.audit_change(caller.event("retention_confirm_date"), confirm).await?;
+    Ok(Json(privacy.retention().await?))
+}

@@ -1,0 +1,76 @@
+//! Connects the job that erases with the statistics and the audit log.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use holdfast_audit::{AuditLog, Event};
+use holdfast_privacy::api::{ErasureStatus, RetentionPass};
+use holdfast_privacy::{JobEvent, JobPorts, PrivacyJob};
+use holdfast_statistics::maintenance::Finalizer;
+
+use crate::edge::staff::admin::privacy::privacy;
+use crate::node::logs;
+use crate::shard::api::{StaffRouter, Wait};
+use crate::store::rows::Rows;
+use crate::types::{JournalId, Time};
+
+/// Registers the job that runs erasure requests and retention.
+pub(super) fn start(router: &dyn StaffRouter, statistics: Finalizer, audit_log: AuditLog) {
+    let ports = Ports { statistics, audit_log, rows: router.journals().rows() };
+    router.maintain(Arc::new(PrivacyJob::new(privacy(router), router.eraser(), Arc::new(ports))));
+}
+
+struct Ports {
+    statistics: Finalizer,
+    audit_log: AuditLog,
+    rows: Arc<dyn Rows>,
+}
+
+impl JobPorts for Ports {
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
+        Box::pin(self.statistics.clone().finalize(journals))
+    }
+
+    fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {
+        let (log, event) = (self.audit_log.clone(), describe(event));
+        Box::pin(async move {
+            log.store_done(&event).await.map_err(|error| error.to_string())?;
+            logs::audit(
+                &event.actor,
+                event.action,
+                format!("{} {}", event.object, event.detail).trim(),
+                "done",
+            );
+            Ok(())
+        })
+    }
+
+    fn expire_audit(&self, before: Time) -> Wait<Result<(), String>> {
+        let rows = self.rows.clone();
+        Box::pin(async move {
+            holdfast_audit::expire(&*rows, before).await.map(drop).map_err(|error| error.to_string())
+        })
+    }
+}
+
+fn describe(event: JobEvent) -> Event {
+    match event {
+        JobEvent::Certified(erasure) => {
+            let status = match erasure.status {
+                ErasureStatus::Running => "running",
+                ErasureStatus::Partial => "partial",
+                ErasureStatus::Complete => "complete",
+            };
+            let detail =
+                format!("request {}, {status}, {} erased, {} held", erasure.id, erasure.erased, erasure.held);
+            let object = erasure.contact_id.or(erasure.session).unwrap_or_default();
+            Event::new("system", "erasure_certify").object(object).detail(detail)
+        }
+        JobEvent::PassFinished(RetentionPass {
+            conversations, contacts, agent_days, held, failed, ..
+        }) => Event::new("system", "retention_pass").detail(format!(
+            "{conversations} conversations, {contacts} contacts, {agent_days} agent days, {held} held, \
+                 {failed} failed"
+        )),
+    }
+}
