@@ -25,6 +25,7 @@ use crate::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
     QUIET_LONGEST,
 };
+use crate::outbound::Outbound;
 use crate::outbound::channels::Channels;
 use crate::runtime::{Runtime, oneshot, watch};
 use crate::shard::api::SessionRouter;
@@ -83,6 +84,8 @@ pub struct ApiState {
     pub reporting: Reporting,
     /// On a node, its search index and those of its peers.
     pub indexes: Indexes,
+    /// On a node, its client for external systems.
+    pub outbound: OnceLock<Arc<Outbound>>,
     /// On a node, the stored audit log.
     pub audit_log: OnceLock<AuditLog>,
     audit: Audit,
@@ -121,6 +124,7 @@ impl ApiState {
             channels: OnceLock::new(),
             reporting: Reporting::default(),
             indexes: Indexes::default(),
+            outbound: OnceLock::new(),
             audit_log: OnceLock::new(),
             audit,
         })

@@ -9,6 +9,7 @@ mod circuit_breaker;
 mod delivery;
 mod email;
 mod failure;
+pub mod health;
 mod http;
 pub mod http_client;
 pub mod link;
@@ -25,6 +26,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 
 pub use self::failure::Failure;
+use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
 use self::retry::Destination;
 use crate::metrics;
@@ -50,6 +52,7 @@ struct Shared {
     channels: channels::ChannelsSlot,
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
     deliveries: delivery::Destinations,
+    health: HealthLog,
     aws_credentials: bots::lex::EnvironmentCredentials,
     smtp_token: email::oauth::TokenCache,
     push_credentials: push::Credentials,
@@ -58,7 +61,7 @@ struct Shared {
 
 #[derive(PartialEq, Eq, Hash)]
 struct DestinationKey {
-    kind: &'static str,
+    kind: Kind,
     name: String,
     concurrency: usize,
 }
@@ -75,6 +78,7 @@ impl Outbound {
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>, seal: link::SealLink) -> Self {
         Self(Arc::new(Shared {
+            health: HealthLog::new(runtime.clone()),
             runtime,
             client: LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT)),
             channels: channels::ChannelsSlot::default(),
@@ -85,6 +89,12 @@ impl Outbound {
             push_credentials: push::Credentials::default(),
             seal,
         }))
+    }
+
+    /// The results of this node's requests.
+    #[must_use]
+    pub fn health(&self) -> &HealthLog {
+        &self.0.health
     }
 
     /// Lets deliveries and downloads use the node's channels.
@@ -127,6 +137,7 @@ impl Shared {
         let (answer, result) = match outcome {
             Ok(answer) => (answer, "ok"),
             Err(failure) => {
+                context.record_health(Err(&failure));
                 tracing::warn!(
                     outside = destination.name,
                     session = %request.session,
@@ -149,12 +160,12 @@ impl Shared {
 
     fn destination(&self, request: &OutboundRequest) -> Arc<Destination> {
         let (kind, name, concurrency) = match request {
-            OutboundRequest::Call { name, .. } => ("webhook", name.as_str(), HTTP_CONCURRENCY),
-            OutboundRequest::Turn(turn) => ("bot", turn.name.as_str(), HTTP_CONCURRENCY),
-            OutboundRequest::Email(email) => ("smtp", "mail", email.by.connections as usize),
+            OutboundRequest::Call { name, .. } => (Kind::Webhook, name.as_str(), HTTP_CONCURRENCY),
+            OutboundRequest::Turn(turn) => (Kind::Bot, turn.name.as_str(), HTTP_CONCURRENCY),
+            OutboundRequest::Email(email) => (Kind::Mail, health::MAIL, email.by.connections as usize),
         };
         let key = DestinationKey { kind, name: name.to_owned(), concurrency };
-        let create = || Arc::new(Destination::new(name, concurrency));
+        let create = || Arc::new(Destination::new(kind, name, concurrency));
         self.destinations.lock().entry(key).or_insert_with(create).clone()
     }
 

@@ -7,6 +7,7 @@ use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
 use super::circuit_breaker::CircuitBreaker;
+use super::health::Kind;
 use super::{Context, Failure};
 
 const BACKOFF_MIN: Duration = Duration::from_millis(500);
@@ -17,21 +18,30 @@ const WARNING_INTERVAL: Duration = Duration::from_secs(300);
 
 /// The state of one configured bot, webhook or SMTP server on this node.
 pub(super) struct Destination {
+    pub(super) kind: Kind,
     pub(super) name: String,
     /// Only bots use it: a customer is waiting for them, and an agent can take over.
     pub(super) breaker: CircuitBreaker,
     permits: Semaphore,
     next_warning: Mutex<Duration>,
+    retries: bool,
 }
 
 impl Destination {
-    pub(super) fn new(name: &str, concurrency: usize) -> Self {
+    pub(super) fn new(kind: Kind, name: &str, concurrency: usize) -> Self {
         Self {
+            kind,
             name: name.to_owned(),
             breaker: CircuitBreaker::default(),
             permits: Semaphore::new(concurrency),
             next_warning: Mutex::default(),
+            retries: true,
         }
+    }
+
+    /// For a single attempt, with a circuit breaker of its own.
+    pub(super) fn for_test(kind: Kind, name: &str) -> Self {
+        Self { retries: false, ..Self::new(kind, name, 1) }
     }
 
     fn warn_of_retries(&self, failure: &Failure, now: Duration) {
@@ -49,6 +59,16 @@ impl Destination {
 }
 
 impl Context<'_> {
+    pub(super) fn record_health(&self, result: Result<(), &Failure>) {
+        let result = match result {
+            // The error that opened the circuit says more.
+            Err(Failure::CircuitOpen) => return,
+            Ok(()) | Err(Failure::EmptyResponse(_)) => Ok(()),
+            Err(failure) => Err(failure.to_string()),
+        };
+        self.shared.health.record(self.destination.kind, &self.destination.name, result);
+    }
+
     /// Runs `attempt` until it succeeds, fails permanently, or the deadline passes. An attempt gets the
     /// remaining time, up to `attempt_max`.
     pub(super) async fn retry<T, F>(
@@ -74,16 +94,21 @@ impl Context<'_> {
             let outcome = shared.timeout(remaining().min(attempt_max), attempt()).await;
             drop(permit);
             let failure = match outcome {
-                Some(Ok(output)) => return Ok(output),
+                Some(Ok(output)) => {
+                    self.record_health(Ok(()));
+                    return Ok(output);
+                }
                 Some(Err(failure)) => failure,
                 // The previous attempt's failure says more than one that the deadline cut short.
                 None if remaining().is_zero() => break,
                 None => Failure::NoResponse,
             };
             let retry_after = failure.retry_after();
-            if !failure.is_transient() || retry_after.is_some_and(|wait| wait >= remaining()) {
+            let is_final = !failure.is_transient() || !destination.retries;
+            if is_final || retry_after.is_some_and(|wait| wait >= remaining()) {
                 return Err(failure);
             }
+            self.record_health(Err(&failure));
             if remaining() > WARNING_INTERVAL {
                 destination.warn_of_retries(&failure, shared.clock());
             }

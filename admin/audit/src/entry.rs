@@ -29,7 +29,7 @@ pub enum Class {
 }
 
 /// How an action ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Row)]
 pub enum Outcome {
     /// It is about to start. A second entry holds the result.
     #[store(1)]

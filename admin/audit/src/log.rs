@@ -83,6 +83,14 @@ impl AuditLog {
         }
     }
 
+    /// Records a read that clients repeat by themselves, such as a poll: once an hour for each actor and object.
+    pub fn record_hourly(&self, event: &Event, outcome: Outcome) {
+        if (self.0.is_enabled)() {
+            let entry = self.entry(Class::Access, event, outcome);
+            self.0.queue.lock().push_first(entry);
+        }
+    }
+
     /// Records a rejection that anyone can cause at will, such as a failed sign-in. Each actor and action gets
     /// at most two entries a minute: the first occurrence, and the sum of the others.
     pub fn record_repeated(&self, event: &Event) {

@@ -1,16 +1,19 @@
 //! The entries that a node has not stored yet. It has no clock and no I/O.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, HashSet, VecDeque};
 
 use holdfast_core::types::Time;
 
-use crate::Entry;
+use crate::{Class, Entry, Outcome};
 
 /// The most entries that wait on one node. Further ones are counted in a `gap` entry.
 pub const QUEUE_ENTRIES: usize = 10_000;
 
 /// The most pairs of actor and action whose repetitions are counted at once.
 const TALLIES: usize = 10_000;
+
+/// The most distinct reads that are remembered. Beyond that all are forgotten, which only repeats entries.
+const REMEMBERED: usize = 50_000;
 
 const MINUTE: u64 = 60_000;
 
@@ -19,6 +22,10 @@ pub(crate) struct Queue {
     waiting: VecDeque<Entry>,
     /// By minute, actor and action: the occurrences after the first, which is stored at once.
     tallies: BTreeMap<(u64, String, String), Option<Entry>>,
+    /// The hour in which `seen` was filled.
+    hour: Time,
+    /// The actor, action, object and outcome of the entries that are stored once an hour.
+    seen: HashSet<(String, String, String, Outcome)>,
     /// The occurrences that were dropped since the last `gap` entry.
     lost: u64,
 }
@@ -29,6 +36,18 @@ impl Queue {
             self.waiting.push_back(entry);
         } else {
             self.lost += entry.count;
+        }
+    }
+
+    /// Queues an entry, unless the same actor, action, object and outcome occurred earlier in this hour.
+    pub(crate) fn push_first(&mut self, entry: Entry) {
+        let hour = Class::Access.period(entry.at);
+        if std::mem::replace(&mut self.hour, hour) != hour || self.seen.len() >= REMEMBERED {
+            self.seen.clear();
+        }
+        if self.seen.insert((entry.actor.clone(), entry.action.clone(), entry.object.clone(), entry.outcome))
+        {
+            self.push(entry);
         }
     }
 

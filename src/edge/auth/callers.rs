@@ -251,12 +251,18 @@ impl Staff {
     /// The name for audit lines.
     #[must_use]
     pub fn name(&self) -> String {
-        match &self.who.by {
-            Actor::Staff(agent) => format!("agent:{}", agent.0),
-            Actor::Integration(key) => format!("key:{key}"),
-            Actor::Party(party) => format!("party:{}", party.0),
-            Actor::System => "system".into(),
-        }
+        actor_name(&self.who.by)
+    }
+}
+
+/// An actor's name in the audit log.
+#[must_use]
+pub fn actor_name(actor: &Actor) -> String {
+    match actor {
+        Actor::Staff(agent) => format!("agent:{}", agent.0),
+        Actor::Integration(key) => format!("key:{key}"),
+        Actor::Party(party) => format!("party:{}", party.0),
+        Actor::System => "system".into(),
     }
 }
 

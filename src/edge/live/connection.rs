@@ -17,7 +17,9 @@ use super::watches::Subscriptions;
 use crate::edge::ApiState;
 use crate::edge::auth::access::{Grant, Lapse};
 use crate::edge::auth::callers::Renewal;
+use crate::edge::auth::callers::actor_name;
 use crate::edge::http::meter::{Sent, Socket as Counted};
+use crate::edge::staff::admin::audit::{EVENTS_READ, Event, Outcome};
 use crate::edge::staff::sign_in::issue_token;
 use crate::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use crate::limits::{
@@ -345,6 +347,11 @@ impl Connection {
     /// Streams a session here from `from`.
     pub(super) fn watch(&mut self, session: SessionId, from: Seq) {
         if self.watches.begin(session, from, self.shared.runtime.monotonic()) {
+            if self.is_staff() {
+                // The session's owner checks access later.
+                let event = Event::new(actor_name(&self.peer.who.by), EVENTS_READ).object(session);
+                self.shared.audit_hourly(&event, Outcome::Requested);
+            }
             self.attach(session, from, 0);
         }
     }

@@ -67,7 +67,7 @@ async fn replay_webhook(
     let invalid = || Problem::malformed("session", "`session` must be a session ID.");
     let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
     let replayed = replay(router.0, &caller, name, (session, Seq(body.from.unwrap_or(1)))).await;
-    shared.audit(caller.name(), "webhook_replay", session.to_string(), replayed.is_ok());
+    shared.audit_access(&caller.event("webhook_replay").object(session), replayed.is_ok());
     let Replayed { sent, next, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
     Ok(Json(WebhookReplayed { sent, next: next.map(|seq| seq.0), reason, code }))

@@ -113,6 +113,10 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let channels = edge::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);
     channels.start_binds();
+    shared.outbound.get_or_init(|| outside.clone());
+    let health =
+        edge::staff::admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
+    shared.runtime.spawn(Box::pin(health));
     if let Some(isolated) = isolated.clone() {
         shared.watch_isolation(isolated);
     }
@@ -272,5 +276,9 @@ impl Admit for Admins {
     fn admit(&self, bearer: &str) -> Option<Person> {
         let staff = auth::callers::by_token(bearer, &self.shared).ok()?;
         Some(Person { name: staff.name(), admin: staff.is(StaffRole::Admin) })
+    }
+
+    fn origin(&self, request: &axum::http::request::Parts) -> auth::callers::Origin {
+        auth::callers::Origin::of(request, &self.shared)
     }
 }

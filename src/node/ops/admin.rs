@@ -12,9 +12,7 @@ pub(super) fn admin<'a>(
     what: &'static str,
 ) -> Result<(&'a Inside, Person), Problem> {
     let inside = ops.inside()?;
-    let bearer =
-        headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "));
-    let person = bearer.and_then(|bearer| inside.admit.admit(bearer.trim())).ok_or_else(|| {
+    let person = identify(inside, headers).ok_or_else(|| {
         Problem::new(
             StatusCode::UNAUTHORIZED,
             "unauthorized",
@@ -27,4 +25,10 @@ pub(super) fn admin<'a>(
         return Err(Problem::new(StatusCode::FORBIDDEN, "forbidden", "the role admin is required"));
     }
     Ok((inside, person))
+}
+
+/// The caller, with any role.
+pub(super) fn identify(inside: &Inside, headers: &HeaderMap) -> Option<Person> {
+    let bearer = headers.get(header::AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
+    inside.admit.admit(bearer.trim())
 }

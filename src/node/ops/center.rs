@@ -9,6 +9,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
 use super::admin::admin;
+use super::trail::Trail;
 use super::{Ops, Problem};
 use crate::edge::resource::{Binary, handlers};
 use crate::json::responses::NewVersion;
@@ -47,22 +48,27 @@ async fn get_config_version(
     params(("If-Match" = String, Header)), responses((status = 200, body = NewVersion)))]
 async fn apply_config(
     State(ops): State<Ops>,
+    trail: Trail,
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
     let body = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
-    match inside.router.apply_center(base, body).await {
-        Ok(version) => {
-            audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
-            Ok(Json(NewVersion { version, warnings: Vec::new() }))
+    let apply = async {
+        match inside.router.apply_center(base, body).await {
+            Ok(version) => {
+                audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
+                Ok(Json(NewVersion { version, warnings: Vec::new() }))
+            }
+            Err(error) => {
+                audit(&person.name, "apply the configuration", &format!("on version {base}"), "refused");
+                Err(refused(error))
+            }
         }
-        Err(error) => {
-            audit(&person.name, "apply the configuration", &format!("on version {base}"), "refused");
-            Err(refused(error))
-        }
-    }
+    };
+    let event = trail.event(&person, "config_change").detail(format!("on version {base}"));
+    trail.change(event, apply, |applied| format!("version {}", applied.version)).await
 }
 
 async fn read(ops: &Ops, headers: &HeaderMap, version: Option<u64>) -> Result<Response, Problem> {

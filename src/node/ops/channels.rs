@@ -3,25 +3,25 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::routing::post;
 use axum::{Json, Router};
-use holdfast_channels::{CheckReport, Finding, Job, Outcome};
+use holdfast_audit::{Class, Outcome};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::center::closed;
+use super::trail::Trail;
 use super::{Ops, Problem};
 use crate::center::messaging::ChannelKind;
 use crate::json::enums::{DeliveryReasonJson, ReceiptStatusJson};
 use crate::limits;
-use crate::outbound::channels::{Account, Activity, Channels, NoAccount, Topic, is_expiring, is_test_phrase};
+use crate::outbound::channels::{Account, Activity, Channels, NoAccount, Topic, is_test_phrase};
 use crate::session::event::{Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus};
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::{Principal, RequestError};
@@ -29,8 +29,6 @@ use crate::types::{Audience, MessageId, Seq, SessionId};
 
 /// The action in audit lines.
 const TRY: &str = "try a channel";
-/// Time for the registration, and again for the check. The command line waits 30 seconds.
-const JOB_TIMEOUT: Duration = Duration::from_secs(12);
 const REPLY: &str = "Holdfast received your test message.";
 
 pub(super) fn routes() -> Router<Ops> {
@@ -104,6 +102,7 @@ pub struct TestProgress {
 
 async fn check(
     State(ops): State<Ops>,
+    trail: Trail,
     Path(name): Path<String>,
     headers: HeaderMap,
     body: Bytes,
@@ -112,32 +111,17 @@ async fn check(
     let CheckRequest { register } = parse(&body)?;
     let (channels, account) = account(inside.channels.as_deref(), &name)?;
     audit(&person.name, TRY, &name, "done");
+    let event = trail.event(&person, "integration_test").object(format!("channel:{name}"));
+    trail.record(Class::Access, &event, Outcome::Done);
     let mut findings = Vec::new();
     if register {
-        let registered = run(channels, &account, Job::Register, "Registering").await;
-        findings.push(
-            registered.map_or_else(
-                |failed| failed,
-                |_| Finding::passed("The channel is registered at the provider."),
-            ),
-        );
+        findings.push(channels.register(&account).await);
     }
-    let checked = run(channels, &account, Job::Check, "Checking the credentials").await;
-    let is_usable = checked.is_ok();
-    let report =
-        checked.unwrap_or_else(|failed| CheckReport { findings: vec![failed], templates: Vec::new() });
+    let (report, error) = channels.check(&account).await;
     findings.extend(report.findings);
-    if let Some(day) =
-        account.config.token_expires.as_ref().filter(|_| is_expiring(&account.config, ops.runtime.now()))
-    {
-        findings.push(Finding::failed(
-            format!("The token expires on {day}."),
-            "Renew it, and update `token_expires`.",
-        ));
-    }
     let setup = account.adapter.setup(&channels.context(&account));
     Ok(Json(Checked {
-        is_usable,
+        is_usable: error.is_none(),
         findings: findings.into_iter().map(|finding| (finding.text, finding.fix)).collect(),
         webhook: (account.config.kind() != ChannelKind::Smpp).then(|| WebhookSetup {
             url: setup.webhook_url,
@@ -149,26 +133,6 @@ async fn check(
         receipts: account.provider.receipts,
         is_shared: account.config.share < 100,
     }))
-}
-
-/// A job's report, or the failed step.
-async fn run(channels: &Channels, account: &Account, job: Job, step: &str) -> Result<CheckReport, Finding> {
-    let fix = match job {
-        Job::Register => "Enter the webhook URL at the provider yourself, as shown below.",
-        _ => "Compare the channel's IDs, credentials and `api_url` with those that the provider shows.",
-    };
-    match channels.timeout(JOB_TIMEOUT, channels.run(account, &job)).await {
-        Some(Ok(Outcome::Checked(report))) => Ok(report),
-        Some(Ok(_)) => Ok(CheckReport::default()),
-        Some(Err(error)) => Err(Finding::failed(
-            format!("{step} failed: {}", error.reason),
-            error.reason.fix.as_deref().unwrap_or(fix),
-        )),
-        None => Err(Finding::failed(
-            format!("{step} failed: the provider did not respond."),
-            "Check `api_url`, and that the node can reach the provider through your firewall or proxy.",
-        )),
-    }
 }
 
 async fn test(

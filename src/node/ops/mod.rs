@@ -14,12 +14,14 @@ mod responses;
 pub mod statistics;
 #[cfg(test)]
 mod tests;
+mod trail;
 
 use std::sync::{Arc, OnceLock};
 
 use axum::Router;
 use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::http::StatusCode;
+use axum::http::request::Parts;
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
@@ -32,6 +34,7 @@ use super::config::Role;
 use super::lifecycle::Lifecycle;
 use super::listeners::REQUEST_ID;
 use crate::edge;
+use crate::edge::auth::callers::Origin;
 use crate::edge::openapi::describe;
 use crate::files::Files;
 use crate::limits;
@@ -56,6 +59,11 @@ pub struct Person {
 pub trait Admit: Send + Sync + 'static {
     /// The person, or `None` for a token or key that is wrong or expired.
     fn admit(&self, bearer: &str) -> Option<Person>;
+
+    /// Where a request came from, for audit entries.
+    fn origin(&self, _request: &Parts) -> Origin {
+        Origin::default()
+    }
 }
 
 /// Whether the node can do its work, beyond its phase: `Err` says why not.
@@ -124,7 +132,8 @@ impl Ops {
         let routes = match role {
             Role::Node => probes.merge(
                 admin_routes()
-                    .route_layer(middleware::from_fn_with_state(self.clone(), body::only_from_admins)),
+                    .route_layer(middleware::from_fn_with_state(self.clone(), body::only_from_admins))
+                    .route_layer(middleware::from_fn_with_state(self.clone(), trail::record_rejections)),
             ),
             Role::Edge => probes,
         };

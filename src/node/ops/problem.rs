@@ -57,6 +57,10 @@ impl Problem {
         self
     }
 
+    pub(super) const fn is_server_error(&self) -> bool {
+        self.0.status >= 500
+    }
+
     /// With the seconds after which to ask again.
     #[must_use]
     pub fn retry(mut self, seconds: u32) -> Self {

@@ -6,10 +6,12 @@ use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::routing::get;
 use axum::{Json, Router};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_audit::{Class, Outcome};
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::center::closed;
+use super::trail::Trail;
 use super::{Ops, Problem};
 use crate::center::Center;
 use crate::json::time::{self, Moment};
@@ -35,13 +37,20 @@ pub(super) fn routes() -> Router<Ops> {
 }
 
 /// The waits of the sessions that started from `from` until `to`, newest first and paged by `cursor`.
-async fn waits(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<Json<WaitPage>, Problem> {
+async fn waits(
+    State(ops): State<Ops>,
+    trail: Trail,
+    headers: HeaderMap,
+    uri: Uri,
+) -> Result<Json<WaitPage>, Problem> {
     let (inside, person) = admin(&ops, &headers, READ)?;
     let ((from, to), cursor) = (period(&uri)?, parameter(&uri, "cursor"));
     let (router, center, now) = (&*inside.router, inside.router.center(), ops.runtime.now());
     let mut agents = Vec::new();
     if cursor.is_none() {
         audit(&person.name, READ, &format!("{} to {}", Moment(from), Moment(to)), "done");
+        let event = trail.event(&person, "waits_read").detail(format!("{}/{}", Moment(from), Moment(to)));
+        trail.record(Class::Access, &event, Outcome::Done);
         agents.extend(center.agents.keys().map(|agent| agent.0.clone()));
     }
     let query =

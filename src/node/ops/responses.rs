@@ -10,6 +10,7 @@ use utoipa_axum::router::OpenApiRouter;
 use super::super::logs::audit;
 use super::admin::admin;
 use super::center::{base, closed, missing, refused, toml_response};
+use super::trail::Trail;
 use super::{Ops, Problem};
 use crate::edge::http::buffer;
 use crate::edge::resource::{Binary, handlers};
@@ -56,6 +57,7 @@ async fn get_responses_version(
     params(("If-Match" = String, Header)), responses((status = 200, body = NewVersion)))]
 async fn apply_responses(
     State(ops): State<Ops>,
+    trail: Trail,
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
@@ -65,10 +67,12 @@ async fn apply_responses(
     let old = read_stored(&inside.router.responses().text).unwrap_or_default();
     let new =
         read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
-    let applied = inside.router.apply_responses(base, text).await;
+    let event = trail.event(&person, "responses_change").detail(format!("on version {base}"));
+    let apply = async { inside.router.apply_responses(base, text).await.map_err(refused) };
+    let applied = trail.change(event, apply, |version| format!("version {version}")).await;
     let outcome = if applied.is_ok() { "done" } else { "refused" };
     audit(&person.name, "apply the standard responses", &format!("on version {base}"), outcome);
-    let (version, warning) = (applied.map_err(refused)?, removal_warning(old.len(), new.len()));
+    let (version, warning) = (applied?, removal_warning(old.len(), new.len()));
     if warning.is_some() {
         tracing::warn!(version, count = old.len(), "an empty file removed standard responses");
     }
@@ -79,7 +83,12 @@ async fn apply_responses(
 #[utoipa::path(post, path = "/v1/response-files", tag = "responses",
     request_body(content = inline(Binary), content_type = "application/octet-stream"),
     responses((status = 200, body = String, description = "The file's id, for the document's inline table `files`")))]
-async fn store_file(State(ops): State<Ops>, headers: HeaderMap, body: Body) -> Result<String, Problem> {
+async fn store_file(
+    State(ops): State<Ops>,
+    trail: Trail,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<String, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let off = || {
         Problem::new(
@@ -91,7 +100,11 @@ async fn store_file(State(ops): State<Ops>, headers: HeaderMap, body: Body) -> R
     let files = inside.files.as_ref().ok_or_else(off)?;
     let bytes =
         buffer::read(body, limits::STORED_FILE_BYTES as usize).await.map_err(|why| body_error(why.code))?;
-    let id = files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown))?.to_string();
+    let store = async { files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown)) };
+    let id = trail
+        .change(trail.event(&person, "response_file_add"), store, ToString::to_string)
+        .await?
+        .to_string();
     audit(&person.name, "store a file of the standard responses", &id, "done");
     Ok(id)
 }

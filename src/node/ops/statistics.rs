@@ -19,6 +19,7 @@ use tokio::sync::Semaphore;
 use super::super::logs::audit;
 use super::admin::admin;
 use super::replay::{malformed, parameter};
+use super::trail::Trail;
 use super::{Inside, Ops, Problem};
 use crate::edge::staff::statistics::require_level;
 use crate::json::time::{self, Moment};
@@ -167,6 +168,7 @@ async fn check(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<J
 /// Stores the request. The maintenance task performs it, on whichever node it runs.
 async fn rebuild(
     State(ops): State<Ops>,
+    trail: Trail,
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<(StatusCode, Json<Rebuild>), Problem> {
@@ -175,12 +177,15 @@ async fn rebuild(
     let range: DateRange = serde_json::from_slice(&body)
         .map_err(|_| malformed("the body must be a JSON object with only the dates `from` and `to`"))?;
     let days = range.days().map_err(|why| malformed(&why))?;
-    let requested = maintenance::request_rebuild(&*rows, &*ops.runtime, days).await;
-    let id = requested.map_err(|error| match error {
-        RebuildError::TooMany => busy(&error.to_string()),
-        RebuildError::Read(_) | RebuildError::Write(_) => unavailable(error),
-    })?;
+    let request = async {
+        maintenance::request_rebuild(&*rows, &*ops.runtime, days).await.map_err(|error| match error {
+            RebuildError::TooMany => busy(&error.to_string()),
+            RebuildError::Read(_) | RebuildError::Write(_) => unavailable(error),
+        })
+    };
     let DateRange { from, to } = range;
+    let event = trail.event(&person, "statistics_rebuild").object(format!("{from}/{to}"));
+    let id = trail.change(event, request, |id| format!("rebuild {id}")).await?;
     audit(&person.name, REBUILD, &format!("{from} to {to}"), "done");
     Ok((StatusCode::ACCEPTED, Json(Rebuild { id, from, to, progress: None })))
 }

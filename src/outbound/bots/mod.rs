@@ -64,6 +64,7 @@ async fn exchange(context: &Context<'_>, adapter: &impl BotAdapter) -> Result<An
     if matches!(outcome, Ok(_) | Err(Failure::EmptyResponse(_))) {
         destination.breaker.record_success();
     } else if destination.breaker.record_failure(shared.clock()) {
+        shared.health.record_circuit_opened(destination.kind, &destination.name);
         tracing::warn!(outside = destination.name, seconds = COOLDOWN.as_secs(), "circuit breaker opened");
     }
     outcome

@@ -8,6 +8,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use super::token_bucket::TokenBucket;
 use crate::metrics;
 use crate::outbound::circuit_breaker::{COOLDOWN, CircuitBreaker};
+use crate::outbound::health::{HealthLog, Kind};
 use crate::session::event::{DeliveryReason, TargetKind};
 use crate::shard::api::messaging::delivery::{Deferral, Outcome};
 
@@ -60,16 +61,16 @@ impl Destination {
         self.permits.acquire().await.ok()
     }
 
-    /// Updates the circuit breaker, the metrics and the log with the outcome of a request.
-    pub(super) fn observe(&self, outcome: &Outcome, now: Duration) {
+    /// Updates the circuit breaker, the metrics, the log and the health with the outcome of a request.
+    pub(super) fn observe(&self, outcome: &Outcome, now: Duration, log: &HealthLog) {
         match outcome {
-            Outcome::Sent(_) | Outcome::Gone => self.on_success(),
+            Outcome::Sent(_) | Outcome::Gone => self.on_success(log),
             Outcome::Retry { cause, .. } if cause.reason != DeliveryReason::RateLimited => {
-                self.on_failure(cause.reason, cause.code.as_deref(), now);
+                self.on_failure(cause.reason, cause.code.as_deref(), now, log);
             }
-            Outcome::Unknown => self.on_failure(DeliveryReason::Timeout, None, now),
+            Outcome::Unknown => self.on_failure(DeliveryReason::Timeout, None, now, log),
             Outcome::Failed(cause) if cause.reason == DeliveryReason::Credentials => {
-                self.on_failure(cause.reason, cause.code.as_deref(), now);
+                self.on_failure(cause.reason, cause.code.as_deref(), now, log);
             }
             // These say nothing about the destination as a whole.
             Outcome::Retry { .. }
@@ -80,7 +81,9 @@ impl Destination {
         }
     }
 
-    fn on_success(&self) {
+    fn on_success(&self, log: &HealthLog) {
+        let (kind, name) = Kind::of_target(self.kind, &self.name);
+        log.record(kind, name, Ok(()));
         self.breaker.record_success();
         let mut health = self.health.lock();
         if std::mem::take(&mut health.is_failing) {
@@ -89,19 +92,23 @@ impl Destination {
         }
     }
 
-    fn on_failure(&self, reason: DeliveryReason, code: Option<&str>, now: Duration) {
+    fn on_failure(&self, reason: DeliveryReason, code: Option<&str>, now: Duration, log: &HealthLog) {
+        let (kind, name) = Kind::of_target(self.kind, &self.name);
+        let error = format!("{reason:?} {}", code.unwrap_or_default());
+        log.record(kind, name, Err(error.trim_end().to_owned()));
+        let has_opened = self.breaker.record_failure(now);
+        if has_opened {
+            log.record_circuit_opened(kind, name);
+        }
         let mut health = self.health.lock();
-        let alerts = [
-            (self.breaker.record_failure(now), "circuit_open"),
-            (reason == DeliveryReason::Credentials, "credentials_rejected"),
-        ];
+        let alerts =
+            [(has_opened, "circuit_open"), (reason == DeliveryReason::Credentials, "credentials_rejected")];
         for (_, alert) in alerts.into_iter().filter(|(applies, _)| *applies) {
             health.is_failing = true;
             self.set_failing(alert, 1);
         }
         if now >= health.next_warning {
             health.next_warning = now + WARNING_INTERVAL;
-            let error = format!("{reason:?} {}", code.unwrap_or_default());
             tracing::warn!(
                 outside = self.name,
                 error = error.trim_end(),

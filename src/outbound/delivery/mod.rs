@@ -71,7 +71,7 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
     {
         destination.bucket.empty(shared.clock(), interval);
     }
-    destination.observe(&outcome, shared.clock());
+    destination.observe(&outcome, shared.clock(), &shared.health);
     outcome
 }
 

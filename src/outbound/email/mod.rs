@@ -13,8 +13,10 @@ use lettre::message::{Mailbox, Message};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
 use self::server::{Auth, Server};
+pub(super) use self::smtp::AUTH;
 use self::smtp::Login;
 use super::{Context, Failure, Shared};
+use crate::center::integrations::Mail;
 use crate::session::outbound::Email;
 use crate::shard::api::outbound::Answer;
 
@@ -22,18 +24,23 @@ use crate::shard::api::outbound::Answer;
 const ATTEMPT_MAX: Duration = Duration::from_secs(120);
 
 pub(super) async fn send(context: &Context<'_>, email: &Email) -> Result<Answer, Failure> {
-    let from = sender(email)?;
+    let from = sender(&email.by)?;
     let server = Server::new(&email.by, &from.email)?;
     let message = message::build(&context.request.id, from, email)?;
-    context.retry(ATTEMPT_MAX, || attempt(context.shared, &server, &message)).await?;
+    context.retry(ATTEMPT_MAX, || attempt(context.shared, &server, Some(&message))).await?;
     Ok(Answer::Done(BTreeMap::new()))
 }
 
-fn sender(email: &Email) -> Result<Mailbox, Failure> {
-    email.by.from.parse().map_err(|_| Failure::invalid_request("`from` is not a valid email address"))
+/// Connects and signs in, and sends nothing.
+pub(super) async fn check(shared: &Shared, mail: &Mail) -> Result<(), Failure> {
+    attempt(shared, &Server::new(mail, &sender(mail)?.email)?, None).await
 }
 
-async fn attempt(shared: &Shared, server: &Server, message: &Message) -> Result<(), Failure> {
+fn sender(mail: &Mail) -> Result<Mailbox, Failure> {
+    mail.from.parse().map_err(|_| Failure::invalid_request("`from` is not a valid email address"))
+}
+
+async fn attempt(shared: &Shared, server: &Server, message: Option<&Message>) -> Result<(), Failure> {
     let login = |mechanisms: &'static [Mechanism], user: &str, secret: &str| {
         Some(Login { mechanisms, credentials: Credentials::new(user.to_owned(), secret.to_owned()) })
     };

@@ -78,7 +78,7 @@ async fn deliver(
     email: &Email,
     (id, one_click, body): (&str, &str, String),
 ) -> Result<(), Failure> {
-    let from: Mailbox = super::sender(email)?;
+    let from: Mailbox = super::sender(&email.by)?;
     let server = Server::new(&email.by, &from.email)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
     let message: Message = message::headers(id, from, email)?
@@ -86,7 +86,7 @@ async fn deliver(
         .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"))
         .body(body)
         .map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;
-    let sending = super::attempt(shared, &server, &message);
+    let sending = super::attempt(shared, &server, Some(&message));
     shared.timeout(ATTEMPT_MAX, sending).await.unwrap_or(Err(Failure::NoResponse))
 }
 

@@ -13,7 +13,7 @@ use super::server::{Server, Tls};
 use crate::outbound::{CONNECT_TIMEOUT, Failure, Shared};
 
 /// The stage of a failure to authenticate.
-pub(super) const AUTH: &str = "AUTH";
+pub(in crate::outbound) const AUTH: &str = "AUTH";
 /// Time for the reply to `QUIT`, which does not affect the result.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -22,11 +22,12 @@ pub(super) struct Login {
     pub(super) credentials: Credentials,
 }
 
+/// Without a message, it only connects and signs in.
 pub(super) async fn deliver(
     shared: &Shared,
     server: &Server,
     login: Option<Login>,
-    message: &Message,
+    message: Option<&Message>,
 ) -> Result<(), Failure> {
     let mut connection = connect(server).await?;
     let offers_tls = connection.can_starttls();
@@ -45,8 +46,13 @@ pub(super) async fn deliver(
     if let Some(Login { mechanisms, credentials }) = login {
         connection.auth(mechanisms, &credentials).await.map_err(|error| failure(AUTH, &error))?;
     }
-    let content = message.formatted();
-    connection.send(message.envelope(), &content).await.map_err(|error| failure("the message", &error))?;
+    if let Some(message) = message {
+        let content = message.formatted();
+        connection
+            .send(message.envelope(), &content)
+            .await
+            .map_err(|error| failure("the message", &error))?;
+    }
     shared.timeout(QUIT_TIMEOUT, connection.quit()).await;
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! One attempt to send a push notification. `holdfast_channels::push` builds the requests and classifies the
 //! responses.
 
+mod check;
 mod credentials;
 mod exchange;
 mod gms;
@@ -11,6 +12,7 @@ use std::time::Duration;
 
 use holdfast_channels::push::{self, web::VapidKey};
 
+pub(super) use self::check::check;
 pub(super) use self::credentials::Credentials;
 use super::Shared;
 use super::link::Link;

@@ -70,14 +70,7 @@ impl Delivery<'_> {
         let content = self.content(&settings.content)?;
         let (token, now) = (&self.notification.target.address, self.now());
         apns::check_token(token).map_err(|_| Outcome::failed(DeliveryReason::Unreachable))?;
-        let default_url = if settings.sandbox { APNS_SANDBOX_URL } else { APNS_URL };
-        let app = apns::App {
-            api_url: settings.api_url.as_deref().unwrap_or(default_url),
-            team_id: &settings.team_id,
-            key_id: &settings.key_id,
-            private_key: &settings.key,
-            topic: &settings.topic,
-        };
+        let app = apns_app(settings);
         let (source, mut rejected) = ((app.private_key, app.key_id, app.team_id), None);
         loop {
             let create = async { app.credential(now).map_err(misconfigured) };
@@ -105,19 +98,41 @@ impl Delivery<'_> {
         seq: Seq,
         mut request: push::Request,
     ) -> Result<Outcome, Outcome> {
-        if let Some(secret) = &settings.secret {
-            let invalid = || misconfigured(Invalid { field: "secret", expected: "must be a signing secret" });
-            let id = format!("{}.{seq}.{}", self.attempt.session, self.notification.target_id.0);
-            let timestamp = self.now().to_string();
-            let signed = format!("{id}.{timestamp}.{}", String::from_utf8_lossy(request.body()));
-            let signature = signature::signature(secret, &signed).map_err(|_| invalid())?;
-            for (name, value) in
-                [("webhook-id", id), ("webhook-timestamp", timestamp), ("webhook-signature", signature)]
-            {
-                request.headers_mut().insert(name, HeaderValue::try_from(value).map_err(|_| invalid())?);
-            }
-        }
+        let id = format!("{}.{seq}.{}", self.attempt.session, self.notification.target_id.0);
+        sign_custom(settings, (&id, self.now()), &mut request).map_err(misconfigured)?;
         let response = exchange::send(self.shared, request).await?;
         Ok(response.outcome(custom::classify(response.status)))
     }
+}
+
+pub(super) fn apns_app(settings: &Apns) -> apns::App<'_> {
+    let default_url = if settings.sandbox { APNS_SANDBOX_URL } else { APNS_URL };
+    apns::App {
+        api_url: settings.api_url.as_deref().unwrap_or(default_url),
+        team_id: &settings.team_id,
+        key_id: &settings.key_id,
+        private_key: &settings.key,
+        topic: &settings.topic,
+    }
+}
+
+/// Adds the signature headers, if the gateway has a secret. `now` is in seconds.
+pub(super) fn sign_custom(
+    settings: &CustomPush,
+    (id, now): (&str, u64),
+    request: &mut push::Request,
+) -> Result<(), Invalid> {
+    let Some(secret) = &settings.secret else { return Ok(()) };
+    let invalid = Invalid { field: "secret", expected: "must be a signing secret" };
+    let signed = format!("{id}.{now}.{}", String::from_utf8_lossy(request.body()));
+    let signature = signature::signature(secret, &signed).map_err(|_| invalid)?;
+    let headers = [
+        ("webhook-id", id.to_owned()),
+        ("webhook-timestamp", now.to_string()),
+        ("webhook-signature", signature),
+    ];
+    for (name, value) in headers {
+        request.headers_mut().insert(name, HeaderValue::try_from(value).map_err(|_| invalid)?);
+    }
+    Ok(())
 }

@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::json::errors::{Code, Problem};
+use crate::outbound::health::{Stage, TestFailure};
 use crate::outbound::http_client::{LazyClient, describe};
 
 /// Deadline of one request.
@@ -32,6 +33,16 @@ pub enum Failure {
 }
 
 impl Failure {
+    /// The failure of a request in an admin's test.
+    pub fn in_test(&self, request: &str) -> TestFailure {
+        let stage = match self {
+            Self::Unavailable(_) => Stage::Connection,
+            Self::Rejected { status: 400 | 401 | 403, .. } if request == "token" => Stage::Authentication,
+            Self::Rejected { .. } => Stage::Request,
+        };
+        TestFailure::new(stage, format!("{request}: {self}").trim_end())
+    }
+
     /// Logs the cause for the operator, and returns the error for the user.
     pub fn report(&self, issuer: &str, request: &str) -> Problem {
         tracing::warn!(outside = issuer, error = %format!("{request}: {self}"), "identity provider request failed");

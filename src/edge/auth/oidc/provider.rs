@@ -15,6 +15,7 @@ use super::http::{Failure, Http, encoded, quoted};
 use super::{Identity, Return};
 use crate::center::SignIn;
 use crate::json::errors::{Code, Problem};
+use crate::outbound::health::{Stage, TestFailure};
 use crate::runtime::Runtime;
 
 /// Concurrent code exchanges with one provider. Anonymous clients can send codes.
@@ -46,6 +47,13 @@ struct Keys {
 struct Metadata {
     discovery: Discovery,
     keys: JwkSet,
+}
+
+enum MetadataError {
+    /// The named request failed.
+    Request(&'static str, Failure),
+    /// The provider has another issuer than the configured one.
+    Issuer(String),
 }
 
 #[derive(Deserialize)]
@@ -122,6 +130,30 @@ impl Providers {
             (Ok(identity), _) => Ok(identity),
             (Err(_), Err(problem)) => Err(problem),
             (Err(why), Ok(())) => Err(reject(way, why)),
+        }
+    }
+
+    /// Reads discovery and keys past the cache, and tries the client's credentials with a code that is not valid.
+    pub async fn check(&self, way: &SignIn) -> Result<&'static str, TestFailure> {
+        let Metadata { discovery, keys } = self.read_metadata(way).await.map_err(|error| match error {
+            MetadataError::Request(request, failure) => failure.in_test(request),
+            MetadataError::Issuer(why) => TestFailure::new(Stage::Configuration, why),
+        })?;
+        if keys.keys.is_empty() {
+            return Err(TestFailure::new(Stage::Response, "the provider lists no supported signing key"));
+        }
+        let text = |text: &str| text.to_owned();
+        let (code, redirect) = (text("holdfast-test"), text("https://holdfast.invalid/"));
+        let back = Return { code, verifier: "0".repeat(43), nonce: String::new(), redirect };
+        match self.tokens(way, &discovery, &back).await {
+            Ok(_) => Err(TestFailure::new(
+                Stage::Response,
+                "token: the provider accepted a code that it never issued",
+            )),
+            Err(Failure::Rejected { status: 400, error }) if !error.ends_with("_client") => Ok(
+                "The provider's metadata and keys were read, and it did not reject the client's credentials.",
+            ),
+            Err(failure) => Err(failure.in_test("token")),
         }
     }
 
@@ -219,20 +251,28 @@ impl Providers {
 
     async fn fetch(&self, way: &SignIn) -> Result<Metadata, Problem> {
         let issuer = way.issuer.trim_end_matches('/');
+        self.read_metadata(way).await.map_err(|error| match error {
+            MetadataError::Request(request, failure) => failure.report(issuer, request),
+            MetadataError::Issuer(why) => Problem {
+                detail: why.clone().into(),
+                ..Failure::Unavailable(why).report(issuer, "discovery")
+            },
+        })
+    }
+
+    async fn read_metadata(&self, way: &SignIn) -> Result<Metadata, MetadataError> {
+        let issuer = way.issuer.trim_end_matches('/');
         let url = format!("{issuer}/.well-known/openid-configuration");
         let discovery = self.http.json::<Discovery>(|client| client.get(&url)).await;
-        let discovery = discovery.map_err(|failure| failure.report(issuer, "discovery"))?;
+        let discovery = discovery.map_err(|failure| MetadataError::Request("discovery", failure))?;
         if discovery.issuer.trim_end_matches('/') != issuer {
             let why =
                 format!("`issuer` is {issuer}, but the provider calls itself {}", quoted(&discovery.issuer));
-            return Err(Problem {
-                detail: why.clone().into(),
-                ..Failure::Unavailable(why).report(issuer, "discovery")
-            });
+            return Err(MetadataError::Issuer(why));
         }
         let keys = self.http.json::<Keys>(|client| client.get(&discovery.jwks_uri)).await;
         // Key sets also list encryption keys, and key types that are not supported here.
-        let keys = keys.map_err(|failure| failure.report(issuer, "signing keys"))?.keys.into_iter();
+        let keys = keys.map_err(|failure| MetadataError::Request("signing keys", failure))?.keys.into_iter();
         let keys = keys.filter_map(|key| serde_json::from_value::<Jwk>(key).ok());
         let keys = keys.filter(|key| key.common.public_key_use != Some(PublicKeyUse::Encryption)).collect();
         Ok(Metadata { discovery, keys: JwkSet { keys } })

@@ -11,7 +11,7 @@ use crate::edge::resource::SharedState;
 use crate::json::errors::{Code, Problem};
 
 /// The action in the audit entry of a rejected request.
-const ACTION: &str = "admin_request";
+pub const REJECTED_REQUEST: &str = "admin_request";
 
 /// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside
 /// [`crate::edge::auth::access::guard::enforce`], which authenticates the caller.
@@ -30,14 +30,14 @@ pub async fn require_admin(
     match parts.extensions.get::<Result<Staff, Code>>() {
         Some(Ok(caller)) if caller.is(StaffRole::Admin) => {}
         Some(Ok(caller)) => {
-            shared.audit_access(&caller.event(ACTION).detail(route), false);
+            shared.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false);
             return Err(Problem {
                 detail: "This requires the role admin.".into(),
                 ..Code::NotAllowed.into()
             });
         }
         Some(Err(code)) => {
-            shared.audit_repeated(&Origin::of(&parts, &shared).anonymous(ACTION).detail(route));
+            shared.audit_repeated(&Origin::of(&parts, &shared).anonymous(REJECTED_REQUEST).detail(route));
             return Err((*code).into());
         }
         None => return Err(Code::Internal.into()),

@@ -6,6 +6,7 @@ mod agents;
 pub mod audit;
 mod extract;
 pub mod guard;
+pub mod integrations;
 pub mod privacy;
 
 use utoipa_axum::router::OpenApiRouter;
@@ -26,6 +27,7 @@ pub fn routes() -> Routes {
         .merge(agents::routes())
         .merge(audit::routes())
         .merge(privacy::routes())
+        .merge(integrations::routes())
 }
 
 /// The routes that only the ops listener serves. They are described in its OpenAPI document.

@@ -70,7 +70,7 @@ async fn set_agent_state(
     }
     .await;
     let whom: String = name.chars().take(crate::limits::AGENT_NAME_MAX).collect();
-    shared.audit(caller.name(), "agent_state", format!("{whom} {}", body.state), result.is_ok());
+    shared.audit_access(&caller.event("agent_state").object(whom).detail(&body.state), result.is_ok());
     Ok(Json(Written::new(&id, None, &result?)).into_response())
 }
 

@@ -106,14 +106,14 @@ impl ContactUser {
         self.staff.is(StaffRole::Supervisor)
     }
 
-    /// Writes an audit line for the outcome, and returns the outcome.
+    /// Records the outcome in the audit log, and returns it.
     pub fn audited<T>(
         &self,
         action: &'static str,
         target: impl ToString,
         outcome: Result<T, Problem>,
     ) -> Result<T, Problem> {
-        self.shared.audit(self.staff.name(), action, target.to_string(), outcome.is_ok());
+        self.shared.audit_access(&self.staff.event(action).object(target), outcome.is_ok());
         outcome
     }
 

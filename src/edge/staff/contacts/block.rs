@@ -87,7 +87,8 @@ async fn block_customer(
         let block = set_block(&user, session, Some(user.shared.runtime.now().plus(length))).await?;
         close(&user, session).await.map(|()| block)
     };
-    Ok(Json(user.audited("customer_block", session, outcome.await)?.into()))
+    let event = user.staff.event("customer_block").object(session);
+    Ok(Json(user.shared.audit_change(event, outcome).await?.into()))
 }
 
 /// Lift the block of a conversation's customer
@@ -98,8 +99,8 @@ async fn unblock_customer(
     user: ContactUser,
     Session(session): Session,
 ) -> Result<Json<BlockStatus>, Problem> {
-    let outcome = set_block(&user, session, None).await;
-    Ok(Json(user.audited("customer_unblock", session, outcome)?.into()))
+    let event = user.staff.event("customer_unblock").object(session);
+    Ok(Json(user.shared.audit_change(event, set_block(&user, session, None)).await?.into()))
 }
 
 /// Blocks the customer, or without `until` lifts the block. Returns the block that then applies.

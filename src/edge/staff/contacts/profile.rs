@@ -49,7 +49,8 @@ async fn search_contacts(user: ContactUser, params: Params) -> Result<Json<Conta
     let name = kind.is_none().then_some(term.form.as_str());
     let found =
         user.router.contacts().search(&identifiers, name, &user.readable).await.map_err(unavailable)?;
-    user.shared.audit(user.staff.name(), "contact_search", format!("{} found", found.len()), true);
+    user.shared
+        .audit_access(&user.staff.event("contact_search").detail(format!("{} found", found.len())), true);
     let contacts = found.iter().map(|contact| ContactSummary::new(contact, user.is_supervisor())).collect();
     Ok(Json(ContactList { contacts }))
 }

@@ -14,6 +14,7 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt as _};
+use holdfast_audit::Class;
 use holdfast_search::Hit;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -31,6 +32,7 @@ use crate::edge::http::Params;
 use crate::edge::http::layers::StreamError;
 use crate::edge::http::params::{FLAG, Given, choice};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::admin::audit::outcome;
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
@@ -54,6 +56,9 @@ const STATES: [(&str, &[RecordState]); 6] = [
     ("online", &[RecordState::New, RecordState::Open]),
     ("stopped", &[RecordState::Closed]),
 ];
+
+/// Values of `format`, and whether they mean CSV.
+const FORMATS: [(&str, bool); 2] = [("json", false), ("csv", true)];
 
 pub(super) fn routes() -> Routes {
     handlers![list, show, transcript].merge(search::routes())
@@ -130,13 +135,21 @@ async fn list(
     if changed::is_requested(&params) {
         let query = query(&shared.router.center(), &caller, &params)?;
         require_order(query.from, query.to)?;
-        return changed::list(&*router.0, &caller.who, &query, &params).await;
+        let response = changed::list(&*router.0, &caller.who, &query, &params).await;
+        shared.audit_hourly(&caller.event("record_changes_read"), outcome(&response));
+        return response;
     }
     let criteria = Criteria::parse(&shared.router.center(), &params)?;
     let (is_search, units) = (criteria.needs_index(), caller.who.units.join(","));
-    let response = respond(&shared.0, router.0, &caller, &params, criteria).await;
+    let response = respond(&shared.0, router.0, &caller, &params, criteria);
+    let response = match params.choice("format", &FORMATS) {
+        Ok(Some(true)) => shared.audit_change(caller.event("record_export").detail(&units), response).await,
+        Ok(Some(false) | None) | Err(_) => response.await,
+    };
     if is_search {
-        shared.audit(caller.name(), "record_search", units, response.is_ok());
+        shared.audit_access(&caller.event("record_search").detail(units), response.is_ok());
+    } else {
+        shared.audit_entry(Class::Access, &caller.event("record_list").detail(units), outcome(&response));
     }
     response
 }
@@ -158,7 +171,7 @@ async fn respond(
     {
         require_order(query.from, query.to)?;
     }
-    let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
+    let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
     let is_paged = params.text("limit").or(params.text("cursor")).is_some();
@@ -370,7 +383,9 @@ async fn show(
     Session(session): Session,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (mut head, _) = authorize(&shared, &*router.0, &params, &caller, session).await?;
+    let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
+    shared.audit_hourly(&caller.event("record_read").object(session), outcome(&allowed));
+    let (mut head, _) = allowed?;
     let stamp = link_head(&*router.0, &mut head).await?;
     Ok(Json(RecordHead::new(session, &head).with_stamp(stamp)).into_response())
 }
@@ -389,7 +404,7 @@ async fn transcript(
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
     let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
-    shared.audit(caller.name(), "transcript_read", session.to_string(), allowed.is_ok());
+    shared.audit_access(&caller.event("transcript_read").object(session), allowed.is_ok());
     let (_, who) = allowed?;
     let reader = Reader { who, session, until: caller.expires, staff: true };
     transcripts::answer(shared.0, reader, format).await

@@ -55,7 +55,7 @@ pub async fn requested_access(
 ) -> Result<Option<RelatedAccess>, Problem> {
     let Some(session) = through_session(params)? else { return Ok(None) };
     let held = held_summary(shared, caller, session).await;
-    shared.audit(caller.name(), "history_read", session.to_string(), held.is_ok());
+    shared.audit_access(&caller.event("history_read").object(session), held.is_ok());
     let (head, center) = (held?.head, shared.router.center());
     let known = |key: &&str| head.contact.get(*key).map(|value| ((*key).to_owned(), value.clone()));
     let attribute = match filter {

@@ -260,7 +260,7 @@ async fn list_matches(
     let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
     let query = text_query(&shared.router.center(), &params)?.ok_or_else(missing)?;
     let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
-    shared.audit(caller.name(), "record_search", session.to_string(), allowed.is_ok());
+    shared.audit_access(&caller.event("record_search").object(session), allowed.is_ok());
     let (_, who) = allowed?;
     let _turn = shared.indexes.admit(&*shared.runtime).await?;
     let found = excerpts(&shared, &*router.0, &who, session, &query).await?.unwrap_or_default();

@@ -22,6 +22,7 @@ use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers}
 use crate::edge::responses::{
     Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
+use crate::edge::staff::admin::audit::outcome;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::{NewVersion, Written};
 use crate::limits;
@@ -165,14 +166,16 @@ async fn apply(
         check_ownership(&caller.who.units, &shared.responses.of(base).1, new)?;
     }
     let base = base.version;
-    let applied = router.apply_responses(base, text).await;
-    shared.audit(caller.name(), "responses_change", format!("on version {base}"), applied.is_ok());
-    match applied {
+    let change =
+        shared.begin_change(caller.event("responses_change").detail(format!("on version {base}"))).await?;
+    let result = match router.apply_responses(base, text).await {
         Ok(version) => Ok(Json(NewVersion { version, warnings: Vec::new() })),
         Err(ApplyError::Conflict { current }) => Err(conflict(current)),
         Err(ApplyError::Invalid(findings)) => Err(malformed(findings.join("\n"))),
         Err(ApplyError::Request(error)) => Err(error.into()),
-    }
+    };
+    change.finish(outcome(&result), None).await;
+    result
 }
 
 /// Send the file of a standard response

@@ -7,8 +7,9 @@ use axum::response::Response;
 
 use crate::edge::api::stream::{self, Reader};
 use crate::edge::auth::{Session, Staff};
-use crate::edge::http::Params;
+use crate::edge::http::{Params, wants_stream};
 use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::staff::admin::audit::{EVENTS_READ, Outcome, outcome};
 use crate::edge::transcript as transcripts;
 use crate::json::errors::Problem;
 use crate::json::frames::StreamPayload;
@@ -30,8 +31,18 @@ async fn events(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
+    let event = caller.event(EVENTS_READ).object(session);
     let reader = Reader { who: caller.who, session, until: caller.expires, staff: true };
-    stream::events(shared.0, reader, &headers, &params).await
+    // A stream is authorized after its response has begun, and a client may leave before a long poll ends.
+    let is_live = wants_stream(&headers) || params.text("wait").is_some();
+    if is_live {
+        shared.audit_hourly(&event, Outcome::Requested);
+    }
+    let response = stream::events(Arc::clone(&shared), reader, &headers, &params).await;
+    if !is_live {
+        shared.audit_hourly(&event, outcome(&response));
+    }
+    response
 }
 
 /// Get the transcript visible to the caller, as JSON or XML
@@ -45,9 +56,10 @@ async fn transcript(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (name, format) = (caller.name(), transcripts::format(&headers, &params)?);
+    let format = transcripts::format(&headers, &params)?;
+    let event = caller.event("transcript_read").object(session);
     let reader = Reader { who: caller.who, session, until: caller.expires, staff: true };
     let response = transcripts::answer(Arc::clone(&shared), reader, format).await;
-    shared.audit(name, "transcript_read", session.to_string(), response.is_ok());
+    shared.audit_access(&event, response.is_ok());
     response
 }

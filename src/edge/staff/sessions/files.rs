@@ -83,9 +83,12 @@ async fn link(
     };
     // During a rolling upgrade the link must also work on nodes that cannot read a grant.
     let is_supervisor = caller.is(StaffRole::Supervisor);
+    let event = caller.event("file_read").object(session).detail(format!("seq {seq}"));
     let grant = router.all_nodes_support(3).then(|| Box::new(caller.grant));
     let through = through.filter(|_| grant.is_some() && !is_supervisor);
-    files::link(&shared, who, session, seq, grant, through).await.map(Json)
+    let link = files::link(&shared, who, session, seq, grant, through).await;
+    shared.audit_access(&event, link.is_ok());
+    link.map(Json)
 }
 
 /// Delete any participant's file
@@ -103,8 +106,8 @@ async fn remove(
 ) -> Result<StatusCode, Problem> {
     require_writer(&caller.who)?;
     let id = key.id(&shared, None)?;
-    let name = caller.name();
+    let event = caller.event("file_delete").object(session);
     let removed = files::remove(&shared, caller.who, session, (seq, id)).await;
-    shared.audit(name, "file_delete", session.to_string(), removed.is_ok());
+    shared.audit_access(&event, removed.is_ok());
     removed.map(|()| StatusCode::NO_CONTENT)
 }

@@ -109,7 +109,7 @@ async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -
     let is_outsider = matches!(&caller.who.by, Actor::Staff(agent) if !caller.is(StaffRole::Supervisor) && !is_present(agent));
     match session_state(summary.head.state) {
         Phase::Online if is_outsider => {
-            shared.audit(caller.name(), "invite", session.to_string(), false);
+            shared.audit_access(&caller.event("invite").object(session), false);
             Err(Code::NotInSession.into())
         }
         Phase::Online if summary.head.channel.is_some() => {
@@ -117,7 +117,7 @@ async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -
             Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() })
         }
         Phase::Online => {
-            shared.audit(caller.name(), "invite", session.to_string(), true);
+            shared.audit_access(&caller.event("invite").object(session), true);
             Ok(invited(&shared, session, Some(None), None))
         }
         Phase::Stopped => Err(Code::SessionStopped.into()),
@@ -137,7 +137,7 @@ async fn join(
 ) -> Result<Response, Problem> {
     let act = join_act(&caller.who, &shared, &body.r#as, body.audience.as_deref())?;
     let id = key.id(&shared, body.id.as_deref())?;
-    shared.audit(caller.name(), "join", session.to_string(), true);
+    shared.audit_access(&caller.event("join").object(session), true);
     ops::write(&shared, caller.who.clone(), session, (id, None), act).await
 }
 

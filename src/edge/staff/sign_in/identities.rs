@@ -116,14 +116,16 @@ async fn replace(
     agent: AgentId,
     new: Option<Binding>,
 ) -> Result<StatusCode, Problem> {
-    let old = router.binding(agent.clone()).await?;
-    if new.is_none() || old != new {
-        // First, because a retry that finds the new binding skips this.
-        revoke(shared, router, &agent, None).await?;
-    }
-    if !router.rebind(agent.clone(), old, new).await? {
-        return Err(Problem::retry_after(Code::Busy, 100));
-    }
-    shared.audit(caller.name(), "identity_change", format!("agent:{}", agent.0), true);
-    Ok(StatusCode::NO_CONTENT)
+    let change = async {
+        let old = router.binding(agent.clone()).await?;
+        if new.is_none() || old != new {
+            // First, because a retry that finds the new binding skips this.
+            revoke(shared, router, &agent, None).await?;
+        }
+        if !router.rebind(agent.clone(), old, new).await? {
+            return Err(Problem::retry_after(Code::Busy, 100));
+        }
+        Ok(StatusCode::NO_CONTENT)
+    };
+    shared.audit_change(caller.event("identity_change").object(format!("agent:{}", agent.0)), change).await
 }

@@ -14,7 +14,8 @@ use crate::edge::auth::callers::Renewal;
 use crate::edge::auth::oidc::Return;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
-use crate::json::errors::Problem;
+use crate::json::errors::{Code, Problem};
+use crate::outbound::health::Kind;
 use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
@@ -104,10 +105,21 @@ pub async fn complete_sign_in(
         nonce: required("nonce", body.nonce)?,
         redirect: required("redirect", body.redirect)?,
     };
-    let identity = shared.providers.exchange(provider, &callback, &*shared.runtime).await?;
-    let agent = accounts::resolve(router, name, provider, identity).await?;
+    let identity = shared.providers.exchange(provider, &callback, &*shared.runtime).await;
+    record_health(shared, name, identity.as_ref().err());
+    let agent = accounts::resolve(router, name, provider, identity?).await?;
     let until = sign_in_end(shared, router, &agent, device).await?;
     Ok((agent, Renewal::by_way(name, until)))
+}
+
+/// Anyone can send an invalid code, so a rejection says nothing about the provider.
+fn record_health(shared: &ApiState, name: &str, error: Option<&Problem>) {
+    let result = match error {
+        None => Ok(()),
+        Some(problem) if problem.code == Code::ProviderUnavailable => Err(problem.detail.to_string()),
+        Some(_) => return,
+    };
+    shared.outbound.get().inspect(|outbound| outbound.health().record(Kind::SignIn, name, result));
 }
 
 /// The named provider. The name is optional if only one is configured.

@@ -55,7 +55,7 @@ async fn export(
 ) -> Result<Response, Problem> {
     let is_supervisor = caller.is(StaffRole::Supervisor);
     let units = if is_supervisor { params::units(&caller, &params) } else { Err(Code::NotAllowed.into()) };
-    let units = units.inspect_err(|_| shared.audit(caller.name(), AUDITED, String::new(), false))?;
+    let units = units.inspect_err(|_| shared.audit_access(&caller.event(AUDITED), false))?;
     let center = router.center();
     require_level(&center)?;
     let (dataset, period) = (dataset(&params)?, params::period(&center, &params)?);
@@ -65,13 +65,13 @@ async fn export(
     let permit = shared.reporting.exports.admit(&*shared.runtime).await?;
     let (zone, listed) = (period.zone(), units.iter().map(String::as_str).collect::<Vec<_>>().join(","));
     let (from, to) = (zone.format(period.start()), zone.format(period.end()));
-    shared.audit(caller.name(), AUDITED, format!("{} {from}/{to} {listed}", dataset.name()), true);
+    let event = caller.event(AUDITED).object(dataset.name()).detail(format!("{from}/{to} {listed}"));
     let name = format!("{}-{}", dataset.name(), zone.date(period.start()));
     let writer = TableWriter::new(dataset.columns(), format).map_err(|error| problem(error.into()))?;
     let reader = DatasetReader::new(router.journals().rows(), dataset, period, Some(units));
     let mut download = Download { reader, writer, runtime: shared.runtime.clone(), _permit: permit };
     // The first read precedes the headers, so that an unavailable store is an ordinary error.
-    download.read().await.map_err(problem)?;
+    shared.audit_change(event, async { download.read().await.map_err(problem) }).await?;
     let (sender, receiver) = mpsc::channel(1);
     shared.runtime.spawn(Box::pin(async move {
         if let Err(error) = download.send(sender).await {

@@ -12,10 +12,12 @@ use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::routing::{get, post};
 use axum::{Json, Router};
+use holdfast_audit::Class;
 use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
 use super::admin::admin;
+use super::trail::{self, Trail};
 use super::{Inside, Ops, Problem};
 use crate::shard::api::Wait;
 
@@ -100,7 +102,7 @@ pub(super) fn routes() -> Router<Ops> {
     let all = [Act::Promote, Act::Drain, Act::Undrain, Act::Remove];
     let router = page::routes().route("/cluster.json", get(status));
     all.into_iter().fold(router, |router, what| {
-        let asked = move |ops, headers, body| act(what, (ops, headers, body));
+        let asked = move |ops, trail, headers, body| act(what, (ops, trail, headers, body));
         router.route(&format!("/cluster/{}", what.word()), post(asked))
     })
 }
@@ -112,7 +114,7 @@ async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Repor
 
 async fn act(
     what: Act,
-    (State(ops), headers, body): (State<Ops>, HeaderMap, String),
+    (State(ops), trail, headers, body): (State<Ops>, Trail, HeaderMap, String),
 ) -> Result<Json<Acted>, Problem> {
     let (inside, person) = admin(&ops, &headers, what.deed())?;
     let cluster = cluster_admin(inside)?;
@@ -127,7 +129,11 @@ async fn act(
         Err(_) => "refused",
     };
     audit(&person.name, what.deed(), &whom.node, outcome);
-    let changed = done.map_err(|error| problem(&error))?;
+    let done = done.map_err(|error| problem(&error));
+    let event =
+        trail.event(&person, "cluster_change").object(format!("node:{}", whom.node)).detail(what.word());
+    trail.record(Class::Change, &event, trail::outcome(&done));
+    let changed = done?;
     Ok(Json(Acted { node: whom.node, outcome: if changed { "done" } else { "unchanged" } }))
 }
 

@@ -15,11 +15,13 @@ use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::routing::get;
 use axum::{Json, Router};
+use holdfast_audit::{Class, Outcome};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
 use super::admin::admin;
+use super::trail::{self, Trail};
 use super::{Ops, Person, Problem};
 use crate::limits::DRILL_MS;
 
@@ -111,7 +113,12 @@ fn supervisor() -> Option<&'static str> {
     known.into_iter().find(|(variable, _)| std::env::var_os(variable).is_some()).map(|(_, name)| name)
 }
 
-async fn asked(State(ops): State<Ops>, headers: HeaderMap, body: String) -> Result<StatusCode, Problem> {
+async fn asked(
+    State(ops): State<Ops>,
+    trail: Trail,
+    headers: HeaderMap,
+    body: String,
+) -> Result<StatusCode, Problem> {
     let (inside, person) = admin(&ops, &headers, WHAT)?;
     let asked: Asked = serde_json::from_str(&body)
         .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_request", error.to_string()))?;
@@ -120,7 +127,9 @@ async fn asked(State(ops): State<Ops>, headers: HeaderMap, body: String) -> Resu
         None => fault::inject(&ops, inside, &asked.fault, Duration::from_millis(asked.for_ms)).await,
     };
     let outcome = if done.is_ok() { "done" } else { "refused" };
-    audit(&person.name, WHAT, &format!("{:?} for {} ms", asked.fault, asked.for_ms), outcome);
+    let fault = format!("{:?} for {} ms", asked.fault, asked.for_ms);
+    audit(&person.name, WHAT, &fault, outcome);
+    trail.record(Class::Change, &trail.event(&person, "drill").detail(fault), trail::outcome(&done));
     done.map(|()| StatusCode::NO_CONTENT)
 }
 
@@ -147,10 +156,11 @@ fn refusal(ops: &Ops, drills: bool, asked: &Asked, person: &Person) -> Option<Pr
 }
 
 /// Ends whatever a drill has done here that is not over by itself yet.
-async fn healed(State(ops): State<Ops>, headers: HeaderMap) -> Result<StatusCode, Problem> {
+async fn healed(State(ops): State<Ops>, trail: Trail, headers: HeaderMap) -> Result<StatusCode, Problem> {
     let (_, person) = admin(&ops, &headers, WHAT)?;
     fault::clear_all();
     ops.drill.release();
     audit(&person.name, WHAT, "ended", "done");
+    trail.record(Class::Change, &trail.event(&person, "drill").detail("ended"), Outcome::Done);
     Ok(StatusCode::NO_CONTENT)
 }

@@ -6,3 +6,6 @@ mod record;
 pub use holdfast_audit::{Event, Outcome};
 pub(super) use read::routes;
 pub use record::{AuditedChange, outcome};
+
+/// The action of reading a conversation's events, over HTTP or on the staff WebSocket.
+pub const EVENTS_READ: &str = "events_read";

@@ -20,6 +20,12 @@ impl ApiState {
         self.audit_log.get().inspect(|log| log.record_repeated(event));
     }
 
+    /// Records a read that clients repeat by themselves: once an hour for each actor and object, without a log
+    /// line.
+    pub fn audit_hourly(&self, event: &Event, outcome: Outcome) {
+        self.audit_log.get().inspect(|log| log.record_hourly(event, outcome));
+    }
+
     /// Queues an entry, without a log line.
     pub fn audit_entry(&self, class: Class, event: &Event, outcome: Outcome) {
         self.audit_log.get().inspect(|log| log.record(class, event, outcome));

@@ -1,0 +1,94 @@
+//! The stored audit entries of the ops listener's own routes. Their log lines keep their released wording, so the
+//! handlers write those separately.
+
+use std::convert::Infallible;
+
+use axum::extract::{FromRequestParts, MatchedPath, Request, State};
+use axum::http::StatusCode;
+use axum::http::request::Parts;
+use axum::middleware::Next;
+use axum::response::Response;
+use holdfast_audit::{AuditLog, Class, Event, Outcome};
+
+use super::admin::identify;
+use super::{Ops, Person, Problem};
+use crate::edge::auth::callers::Origin;
+use crate::edge::staff::admin::guard::REJECTED_REQUEST;
+use crate::edge::staff::admin::unavailable;
+
+/// Extracts the audit log, with the origin of the request.
+pub(super) struct Trail {
+    log: Option<AuditLog>,
+    origin: Origin,
+}
+
+impl FromRequestParts<Ops> for Trail {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, ops: &Ops) -> Result<Self, Infallible> {
+        Ok(Self::of(parts, ops))
+    }
+}
+
+impl Trail {
+    fn of(parts: &Parts, ops: &Ops) -> Self {
+        let inside = ops.inside.get();
+        let origin = inside.map(|inside| inside.admit.origin(parts)).unwrap_or_default();
+        Self { log: inside.and_then(|inside| inside.audit_log.clone()), origin }
+    }
+
+    pub(super) fn event(&self, person: &Person, action: &'static str) -> Event {
+        self.origin.event(&person.name, action)
+    }
+
+    /// Queues an entry. Cluster operations use this, because they must work while the store is unavailable.
+    pub(super) fn record(&self, class: Class, event: &Event, outcome: Outcome) {
+        self.log.as_ref().inspect(|log| log.record(class, event, outcome));
+    }
+
+    /// Stores a `requested` entry, runs `work`, and stores its outcome. `detail` describes a success.
+    pub(super) async fn change<T>(
+        &self,
+        event: Event,
+        work: impl Future<Output = Result<T, Problem>>,
+        detail: impl FnOnce(&T) -> String,
+    ) -> Result<T, Problem> {
+        let Some(log) = &self.log else { return work.await };
+        let change = log.begin(event).await.map_err(unavailable)?;
+        let result = work.await;
+        change.finish(outcome(&result), result.as_ref().ok().map(detail)).await;
+        result
+    }
+}
+
+pub(super) fn outcome<T>(result: &Result<T, Problem>) -> Outcome {
+    match result {
+        Ok(_) => Outcome::Done,
+        Err(problem) if problem.is_server_error() => Outcome::Unknown,
+        Err(_) => Outcome::Rejected,
+    }
+}
+
+/// Middleware that records each request that is rejected because its caller is not an admin.
+pub(super) async fn record_rejections(State(ops): State<Ops>, request: Request, next: Next) -> Response {
+    let (parts, body) = request.into_parts();
+    let Trail { log, origin } = Trail::of(&parts, &ops);
+    let person = ops.inside.get().and_then(|inside| identify(inside, &parts.headers));
+    let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
+    let route = format!("{} {pattern}", parts.method);
+    let response = next.run(Request::from_parts(parts, body)).await;
+    match (log, person, response.status()) {
+        (Some(log), None, StatusCode::UNAUTHORIZED) => {
+            log.record_repeated(&origin.anonymous(REJECTED_REQUEST).detail(route));
+        }
+        (Some(log), Some(person), StatusCode::FORBIDDEN) if !person.admin => {
+            log.record(
+                Class::Access,
+                &origin.event(person.name, REJECTED_REQUEST).detail(route),
+                Outcome::Rejected,
+            );
+        }
+        _ => {}
+    }
+    response
+}

@@ -1,0 +1,135 @@
+//! Tests of bots, webhooks, the mail server and push services. Each makes one attempt with the normal client,
+//! past the circuit breaker. It sends synthetic data or only credentials, so it never reaches a customer.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::Serialize;
+use serde_json::json;
+use utoipa::ToSchema;
+
+use super::Kind;
+use crate::center::integrations::{Bot, BotProtocol, Mail, Webhook};
+use crate::center::messaging::Push;
+use crate::json::time::Moment;
+use crate::outbound::http::{self, Post};
+use crate::outbound::retry::Destination;
+use crate::outbound::{Context, Failure, Outbound, bots, email, push, signature};
+use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
+use crate::shard::api::outbound::Request;
+use crate::types::{PartyId, Role, Seq, SessionId};
+
+/// How long a bot may take to respond.
+const BOT_TIMEOUT: Duration = Duration::from_secs(15);
+/// The service and the customer's message in a bot's test turn.
+const SERVICE: &str = "holdfast-test";
+const MESSAGE: &str = "Hello";
+
+/// The step at which a test failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = IntegrationTestStage)]
+pub enum Stage {
+    /// No request can be built from the configuration.
+    Configuration,
+    /// The other side cannot be reached, or does not respond.
+    Connection,
+    /// It rejects the credentials.
+    Authentication,
+    /// It rejects the request for another reason.
+    Request,
+    /// Its response is not what the protocol requires.
+    Response,
+}
+
+/// Why a test failed. It never quotes a response.
+#[derive(Clone, Debug)]
+pub struct TestFailure {
+    pub stage: Stage,
+    pub detail: String,
+}
+
+impl TestFailure {
+    /// A failure at this stage.
+    pub fn new(stage: Stage, detail: impl ToString) -> Self {
+        Self { stage, detail: detail.to_string() }
+    }
+}
+
+impl From<Failure> for TestFailure {
+    fn from(failure: Failure) -> Self {
+        let stage = match &failure {
+            Failure::InvalidRequest(_) => Stage::Configuration,
+            Failure::Token(_) | Failure::Http { status: 401 | 403, .. } => Stage::Authentication,
+            Failure::Smtp { stage: email::AUTH, .. } => Stage::Authentication,
+            Failure::Http { .. } => Stage::Request,
+            Failure::Smtp { .. }
+            | Failure::Unavailable(_)
+            | Failure::NoResponse
+            | Failure::Saturated
+            | Failure::CircuitOpen => Stage::Connection,
+            Failure::InvalidResponse(_) | Failure::EmptyResponse(_) => Stage::Response,
+        };
+        Self::new(stage, failure)
+    }
+}
+
+/// Each test returns a sentence that says what it checked. The caller bounds its duration.
+impl Outbound {
+    /// Sends a bot one message of a conversation that does not exist.
+    pub async fn test_bot(&self, name: &str, bot: &Bot) -> Result<&'static str, TestFailure> {
+        let mut bot = bot.clone();
+        if let BotProtocol::Llm(llm) = &mut bot.protocol {
+            // A word that asks for an agent would be answered without the model.
+            llm.words.clear();
+        }
+        let (seq, nick, runtime) = (Seq(1), "Test".to_owned(), &self.0.runtime);
+        let message = TranscriptEntry {
+            seq,
+            at: runtime.now(),
+            party: Some(PartyId(1)),
+            role: Role::Customer,
+            nick: nick.clone(),
+            text: MESSAGE.to_owned(),
+            kind: EntryKind::Message(None),
+        };
+        let (data, transcript) = (BTreeMap::new(), vec![message]);
+        let turn =
+            Turn { name: name.to_owned(), bot, party: PartyId(2), seq, nick, waiting: 0, data, transcript };
+        let request = Request {
+            id: self.test_id(),
+            session: SessionId(runtime.random().to_be_bytes()),
+            service: SERVICE.to_owned(),
+            within: BOT_TIMEOUT,
+            what: OutboundRequest::Turn(turn.clone().into()),
+        };
+        let destination = Destination::for_test(Kind::Bot, name);
+        bots::take_turn(&Context { shared: &self.0, destination: &destination, request: &request }, &turn)
+            .await?;
+        Ok("The bot responded to a test message.")
+    }
+
+    /// Posts a signed event of the type `webhook.test`.
+    pub async fn test_webhook(&self, name: &str, webhook: &Webhook) -> Result<&'static str, TestFailure> {
+        let now = self.0.runtime.now();
+        let body = json!({ "type": "webhook.test", "timestamp": Moment(now), "data": { "webhook": name } });
+        let post = Post::json(http::parse_url(&webhook.url)?, &body);
+        http::send(&self.0, signature::sign_as(&self.test_id(), now, post, &webhook.secrets)?).await?;
+        Ok("The webhook accepted a signed test event.")
+    }
+
+    /// Connects and signs in, without sending an email.
+    pub async fn test_mail(&self, mail: &Mail) -> Result<&'static str, TestFailure> {
+        email::check(&self.0, mail).await?;
+        Ok("The mail server accepted the connection and any credentials. No email was sent.")
+    }
+
+    /// Checks the credentials of a push service.
+    pub async fn test_push(&self, name: &str, settings: &Push) -> Result<&'static str, TestFailure> {
+        push::check(&self.0, name, settings, &self.test_id()).await
+    }
+
+    fn test_id(&self) -> String {
+        format!("test-{:032x}", self.0.runtime.random())
+    }
+}
