@@ -4,6 +4,7 @@
 pub mod address;
 pub mod body;
 pub mod buffer;
+pub mod download;
 pub mod forward;
 pub mod ids;
 pub mod layers;

@@ -15,6 +15,8 @@ mod responses;
 mod sessions;
 
 use crate::edge::resource::Routes;
+pub use profile::find_contacts;
+pub use responses::{ContactIdentifier, ContactList, ContactSummary};
 
 pub(super) fn routes() -> Routes {
     profile::routes()

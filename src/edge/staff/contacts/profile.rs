@@ -10,11 +10,13 @@ use super::errors::unavailable;
 use super::history::newest_attributes;
 use super::input::Sanitizer;
 use super::responses::{Contact, ContactList, ContactSummary, ContactWritten};
+use crate::center::Center;
 use crate::contact::{Change, IdentifierKind, limits, search_identifiers};
 use crate::edge::http::params::Given;
 use crate::edge::http::{Body, Key, Params};
 use crate::edge::resource::{Routes, handlers};
 use crate::json::errors::{Code, Problem};
+use crate::store::contacts::ContactReader;
 
 /// The search parameters, and the kind of identifier that each one finds.
 const TERMS: [(&str, Option<IdentifierKind>); 4] = [
@@ -36,23 +38,31 @@ pub(super) fn routes() -> Routes {
         ("customer" = Option<String>, Query)),
     responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
 async fn search_contacts(user: ContactUser, params: Params) -> Result<Json<ContactList>, Problem> {
-    let (kind, term) = search_term(&params)?;
+    let found = find_contacts(&user.router.contacts(), &user.center, &params, &user.readable).await?;
+    user.shared.audit_access(&user.staff.event("contact_search").detail(format!("{} found", found.len())), true);
+    let contacts = found.iter().map(|contact| ContactSummary::new(contact, user.is_supervisor())).collect();
+    Ok(Json(ContactList { contacts }))
+}
+
+/// The contacts of these units that match the request's search parameter.
+pub async fn find_contacts(
+    reader: &ContactReader,
+    center: &Center,
+    params: &Params,
+    units: &[String],
+) -> Result<Vec<crate::contact::Contact>, Problem> {
+    let (kind, term) = search_term(params)?;
     // A plus is literal in a phone number or an email address, and otherwise a form-encoded space.
-    let mut identifiers = search_identifiers(&user.center, kind, &term.typed);
+    let mut identifiers = search_identifiers(center, kind, &term.typed);
     let spaced = term
         .typed
         .strip_prefix('+')
         .map_or_else(|| term.form.clone(), |rest| format!("+{}", rest.replace('+', " ")));
-    let mut others = search_identifiers(&user.center, kind, &spaced);
+    let mut others = search_identifiers(center, kind, &spaced);
     others.retain(|other| !identifiers.contains(other));
     identifiers.extend(others);
     let name = kind.is_none().then_some(term.form.as_str());
-    let found =
-        user.router.contacts().search(&identifiers, name, &user.readable).await.map_err(unavailable)?;
-    user.shared
-        .audit_access(&user.staff.event("contact_search").detail(format!("{} found", found.len())), true);
-    let contacts = found.iter().map(|contact| ContactSummary::new(contact, user.is_supervisor())).collect();
-    Ok(Json(ContactList { contacts }))
+    reader.search(&identifiers, name, units).await.map_err(unavailable)
 }
 
 fn search_term(params: &Params) -> Result<(Option<IdentifierKind>, &Given), Problem> {

@@ -176,7 +176,7 @@ impl From<&Identifier> for ContactIdentifier {
 }
 
 impl ContactSummary {
-    pub(super) fn new(contact: &contact::Contact, with_attributes: bool) -> Self {
+    pub(in crate::edge::staff) fn new(contact: &contact::Contact, with_attributes: bool) -> Self {
         Self {
             contact_id: contact.id().to_string(),
             names: contact.names(),

@@ -3,6 +3,7 @@
 mod channel;
 mod events;
 mod files;
+mod redact;
 mod routing;
 mod start;
 
@@ -38,6 +39,7 @@ pub(super) fn routes() -> Routes {
         .merge(channel::routes())
         .merge(events::routes())
         .merge(files::routes())
+        .merge(redact::routes())
         .merge(routing::routes())
 }
 

@@ -1,35 +1,23 @@
 //! `GET /v1/statistics/export`: one dataset for a period, streamed as CSV or Parquet.
 
-use std::sync::Arc;
-use std::time::Duration;
-
-use axum::body::Body;
 use axum::response::Response;
-use futures_util::stream;
 use holdfast_reports::table::{Format, TableWriter};
 use holdfast_statistics::export::{Dataset, DatasetReader, ExportError};
 use holdfast_statistics::query::QueryError;
-use tokio::sync::{OwnedSemaphorePermit, mpsc};
+use tokio::sync::OwnedSemaphorePermit;
 
 use super::{params, query_problem, require_level, unavailable};
 use crate::center::StaffRole;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::http::layers::StreamError;
+use crate::edge::http::download::BodySender;
 use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::{Code, Problem};
-use crate::runtime::Runtime;
 
 /// Exports that one node streams at the same time.
 pub(super) const CONCURRENT_EXPORTS: usize = 2;
-/// An export is aborted if the client takes longer than this for one piece.
-const STALLED_AFTER: Duration = Duration::from_secs(60);
-const PIECE_BYTES: usize = 64 << 10;
 /// The word for an export in the audit log.
 const AUDITED: &str = "statistics_export";
-
-/// Bytes of the file, or `None` at its end.
-type Chunk = Option<Vec<u8>>;
 
 pub(super) fn routes() -> Routes {
     handlers![export]
@@ -69,24 +57,16 @@ async fn export(
     let name = format!("{}-{}", dataset.name(), zone.date(period.start()));
     let writer = TableWriter::new(dataset.columns(), format).map_err(|error| problem(error.into()))?;
     let reader = DatasetReader::new(router.journals().rows(), dataset, period, Some(units));
-    let mut download = Download { reader, writer, runtime: shared.runtime.clone(), _permit: permit };
+    let mut download = Download { reader, writer, _permit: permit };
     // The first read precedes the headers, so that an unavailable store is an ordinary error.
     shared.audit_change(event, async { download.read().await.map_err(problem) }).await?;
-    let (sender, receiver) = mpsc::channel(1);
+    let (sender, body) = BodySender::channel(shared.runtime.clone());
     shared.runtime.spawn(Box::pin(async move {
         if let Err(error) = download.send(sender).await {
             tracing::warn!(error = %error, "an export failed midway, and its response is aborted");
         }
     }));
-    Ok(params::attachment(&name, format, body(receiver)))
-}
-
-/// The body ends with an error unless the sender marks its end with `None`.
-fn body(receiver: mpsc::Receiver<Chunk>) -> Body {
-    Body::from_stream(stream::try_unfold(receiver, |mut receiver| async move {
-        let chunk = receiver.recv().await.ok_or_else(|| StreamError::from("the export is incomplete"))?;
-        Ok::<_, StreamError>(chunk.map(|chunk| (chunk, receiver)))
-    }))
+    Ok(params::attachment(&name, format, body))
 }
 
 fn dataset(params: &Params) -> Result<Dataset, Problem> {
@@ -111,7 +91,6 @@ fn problem(error: ExportError) -> Problem {
 struct Download {
     reader: DatasetReader,
     writer: TableWriter,
-    runtime: Arc<dyn Runtime>,
     _permit: OwnedSemaphorePermit,
 }
 
@@ -123,53 +102,13 @@ impl Download {
         Ok(true)
     }
 
-    async fn send(mut self, sender: mpsc::Sender<Chunk>) -> Result<(), ExportError> {
-        let runtime = self.runtime.clone();
+    async fn send(mut self, sender: BodySender) -> Result<(), ExportError> {
         while self.read().await? {
-            if sender.is_closed() || !pass(&sender, &self.writer.take()?, &*runtime).await {
+            if !sender.send(&self.writer.take()?).await {
                 return Ok(());
             }
         }
-        if pass(&sender, &self.writer.finish()?, &*runtime).await {
-            offer(&sender, None, &*runtime).await;
-        }
+        sender.finish(&self.writer.finish()?).await;
         Ok(())
-    }
-}
-
-/// Sends bytes in pieces, so that the time limit does not depend on the size of a row group.
-async fn pass(sender: &mpsc::Sender<Chunk>, bytes: &[u8], runtime: &dyn Runtime) -> bool {
-    for piece in bytes.chunks(PIECE_BYTES) {
-        if !offer(sender, Some(piece.to_vec()), runtime).await {
-            return false;
-        }
-    }
-    true
-}
-
-/// Whether the client took the chunk in time.
-async fn offer(sender: &mpsc::Sender<Chunk>, chunk: Chunk, runtime: &dyn Runtime) -> bool {
-    tokio::select! {
-        biased;
-        sent = sender.send(chunk) => sent.is_ok(),
-        () = runtime.sleep(STALLED_AFTER) => false,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test]
-    async fn a_body_without_its_end_mark_is_an_error() {
-        for is_marked in [true, false] {
-            let (sender, receiver) = mpsc::channel(2);
-            sender.send(Some(b"rows".to_vec())).await.unwrap();
-            if is_marked {
-                sender.send(None).await.unwrap();
-            }
-            drop(sender);
-            assert_eq!(axum::body::to_bytes(body(receiver), 100).await.is_ok(), is_marked);
-        }
     }
 }

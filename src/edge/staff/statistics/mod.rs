@@ -34,7 +34,8 @@ pub(super) fn routes() -> Routes {
 #[derive(Debug)]
 pub struct Reporting {
     reports: Limiter,
-    exports: Limiter,
+    /// Subject access exports count too.
+    pub(in crate::edge) exports: Limiter,
     pub(in crate::edge) today: TodayCache,
 }
 

@@ -1,0 +1,186 @@
+//! Reads one person's data and adds it to the archive, one conversation or page of items at a time.
+
+use std::sync::Arc;
+
+use futures_util::TryStreamExt as _;
+use serde_json::{Value, json};
+
+use super::archive::{Archive, internal};
+use super::conversation::{Transcript, split};
+use super::html;
+use crate::contact::{Contact, Item, limits};
+use crate::edge::ApiState;
+use crate::edge::http::download::BodySender;
+use crate::edge::staff::admin::unavailable;
+use crate::edge::staff::contacts::ContactSummary;
+use crate::files::FileCopy;
+use crate::json::errors::Problem;
+use crate::json::time::Moment;
+use crate::shard::api::StaffRouter;
+use crate::shard::api::background::SourceError;
+use crate::store::contacts::{HistoryEntry, HistoryQuery};
+use crate::types::SessionId;
+
+type Result<T = ()> = std::result::Result<T, Problem>;
+
+pub(super) struct Export {
+    pub shared: Arc<ApiState>,
+    pub router: Arc<dyn StaffRouter>,
+    /// `None` if the request names a conversation.
+    pub contact: Option<Contact>,
+    /// Oldest first.
+    pub sessions: Vec<SessionId>,
+    pub internal: bool,
+}
+
+/// The start page and the manifest, which are written last. Neither mentions the internal folder, so the admin
+/// can delete that.
+struct Index {
+    page: String,
+    conversations: Vec<Value>,
+}
+
+impl Export {
+    pub(super) async fn write(&self, sender: BodySender) -> Result {
+        let (mut archive, now) = (Archive::new(&self.shared, sender), self.shared.runtime.now());
+        let page = html::page("Your data") + &html::paragraph(&format!("Exported on {}.", html::time(now)));
+        let mut index = Index { page, conversations: Vec::new() };
+        if let Some(contact) = &self.contact {
+            index.page += &html::profile(contact);
+            index.page += &html::link("items.html", "Interactions in other systems");
+            self.write_contact(&mut archive, contact).await?;
+        }
+        index.page += &html::heading("Conversations");
+        for session in &self.sessions {
+            self.write_conversation(&mut archive, *session, &mut index).await?;
+        }
+        let manifest = json!({"format": 1, "exported_at": Moment(now), "conversations": index.conversations});
+        archive.add("manifest.json".into(), format!("{manifest:#}")).await?;
+        archive.add("index.html".into(), index.page).await?;
+        archive.finish().await
+    }
+
+    async fn write_contact(&self, archive: &mut Archive<'_>, contact: &Contact) -> Result {
+        let profile = serde_json::to_vec_pretty(&ContactSummary::new(contact, true)).map_err(internal)?;
+        archive.add("profile.json".into(), profile).await?;
+        archive.add("items.json".into(), "[").await?;
+        let mut separator = "\n";
+        let as_json = |item: &Item| {
+            let Item { kind, at, title, text, url, .. } = item;
+            let item = json!({"kind": kind, "at": Moment(*at), "title": title, "text": text, "url": url});
+            format!("{}{item:#}", std::mem::replace(&mut separator, ",\n"))
+        };
+        self.append_items(archive, contact, as_json).await?;
+        archive.append("\n]\n").await?;
+        archive.add("items.html".into(), html::page("Interactions in other systems")).await?;
+        self.append_items(archive, contact, html::item).await?;
+        if self.internal { self.write_notes(archive, contact).await } else { Ok(()) }
+    }
+
+    async fn append_items(
+        &self,
+        archive: &mut Archive<'_>,
+        contact: &Contact,
+        mut render: impl FnMut(&Item) -> String + Send,
+    ) -> Result {
+        // A profile also names the units that are no longer configured.
+        let mut units: Vec<String> = self.shared.router.center().units.keys().cloned().collect();
+        units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
+        let mut query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: true };
+        let reader = self.router.contacts();
+        loop {
+            let page = reader.history(contact, &query).await.map_err(unavailable)?;
+            let mut rendered = String::new();
+            for entry in &page.entries {
+                if let HistoryEntry::Item(item) = entry {
+                    rendered += &render(item);
+                }
+            }
+            archive.append(rendered).await?;
+            let Some(cursor) = page.cursor else { return Ok(()) };
+            query.cursor = Some(cursor);
+        }
+    }
+
+    async fn write_notes(&self, archive: &mut Archive<'_>, contact: &Contact) -> Result {
+        let notes = self.router.contacts().notes(contact).await.map_err(unavailable)?;
+        let mut page = html::page("Notes about the contact");
+        page += &html::paragraph(&format!("Tags: {}", contact.tags().join(", ")));
+        page += &html::heading("Notes");
+        let mut listed = Vec::new();
+        for note in notes {
+            page += &(html::entry(&note.author, note.at) + &html::paragraph(&note.text));
+            listed.push(
+                json!({"author": note.author, "unit": note.unit, "at": Moment(note.at), "text": note.text}),
+            );
+        }
+        let json = json!({"tags": contact.tags(), "notes": listed});
+        archive.add("internal/contact.json".into(), format!("{json:#}")).await?;
+        archive.add("internal/contact.html".into(), page).await
+    }
+
+    async fn write_conversation(
+        &self,
+        archive: &mut Archive<'_>,
+        id: SessionId,
+        index: &mut Index,
+    ) -> Result {
+        let journal = match self.router.journals().conversation(id).await {
+            Ok(journal) => journal.ok_or_else(|| "It was erased.".to_owned()),
+            // It would fail every time, and must not block the rest.
+            Err(SourceError::Unreadable(why)) => Err(format!("It cannot be read: {why}.")),
+            Err(error @ SourceError::Unavailable(_)) => return Err(unavailable(error)),
+        };
+        let Ok(journal) = journal.inspect_err(|why| index.omit(id, why)) else { return Ok(()) };
+        let [visible, internal] = self.shared.blocking(move || split(id, journal)).await?;
+        let (folder, session) = (visible.folder(), &visible.session);
+        let title = format!("{}, {}", html::time(session.born_at()), session.service());
+        index.page += &html::link(&format!("{folder}/transcript.html"), &title);
+        index.conversations.push(json!({"session": id.to_string(), "folder": folder}));
+        self.write_transcript(archive, visible).await?;
+        if self.internal { self.write_transcript(archive, internal).await } else { Ok(()) }
+    }
+
+    async fn write_transcript(&self, archive: &mut Archive<'_>, mut transcript: Transcript) -> Result {
+        let (folder, session) = (transcript.folder(), transcript.session.id());
+        for (seq, file) in std::mem::take(&mut transcript.files) {
+            let (copy, path) = (FileCopy { session, key: file.key }, format!("{folder}/{}", file.path));
+            if self.write_file(archive, path, copy, file.bytes).await? {
+                transcript.files.insert(seq, file);
+            }
+        }
+        let (json, page) =
+            self.shared.blocking(move || (transcript.json(), html::transcript(&transcript))).await?;
+        archive.add(format!("{folder}/transcript.json"), json.map_err(internal)?).await?;
+        archive.add(format!("{folder}/transcript.html"), page).await
+    }
+
+    /// Returns false if the file has expired or was deleted.
+    async fn write_file(
+        &self,
+        archive: &mut Archive<'_>,
+        path: String,
+        copy: FileCopy,
+        bytes: u64,
+    ) -> Result<bool> {
+        let Some(files) = &self.shared.files else { return Ok(false) };
+        if !files.has(copy).await? {
+            return Ok(false);
+        }
+        archive.add(path, "").await?;
+        let (mut pieces, mut written) = (files.read(copy, (0, bytes)), 0);
+        while written < bytes {
+            let piece = pieces.try_next().await?.ok_or_else(|| internal("a stored file is truncated"))?;
+            written += piece.len() as u64;
+            archive.append(piece).await?;
+        }
+        Ok(true)
+    }
+}
+
+impl Index {
+    fn omit(&mut self, id: SessionId, why: &str) {
+        self.page += &html::paragraph(&format!("The conversation {id} is missing. {why}"));
+        self.conversations.push(json!({"session": id.to_string(), "omitted": why}));
+    }
+}

@@ -1,0 +1,105 @@
+//! The subject access export: one person's data as a ZIP file, streamed and never stored.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `export` | Reads the data, and adds it to the archive |
+//! | `conversation` | Splits a conversation into the customer's and the internal part; pure |
+//! | `html` | The readable pages; pure |
+//! | `archive` | Compresses and sends the files |
+
+mod archive;
+mod conversation;
+mod export;
+mod html;
+
+use axum::http::header;
+use axum::response::{IntoResponse, Response};
+use holdfast_privacy::Privacy;
+use holdfast_privacy::api::NewErasure;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use self::export::Export;
+use super::audit::outcome;
+use super::{LargeBody, unavailable};
+use crate::edge::auth::Staff;
+use crate::edge::http::download::BodySender;
+use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::json::errors::{Code, Problem};
+use crate::runtime::oneshot;
+use crate::types::{ContactId, SessionId};
+
+/// Enough for 25,000 excluded conversations.
+const BODY_BYTES: usize = 1 << 20;
+
+pub(super) fn routes() -> Routes {
+    handlers![create_access_export]
+}
+
+/// A subject access request. It names exactly one of `contact_id` and `session`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewAccessExport {
+    /// Exports this contact, the contacts that are merged with it, and their conversations.
+    contact_id: Option<String>,
+    /// Exports the conversations of this conversation's thread, without a profile.
+    session: Option<String>,
+    /// Conversations of the erasure preview that are left out.
+    #[serde(default)]
+    exclude: Vec<String>,
+    /// Adds the folder `internal`, with notes, tags and everything else that only staff could see.
+    #[serde(default)]
+    internal: bool,
+}
+
+/// Export a person's data as a ZIP file
+///
+/// It covers the conversations that `POST /v1/admin/erasures?dry_run=true` lists. After a failure midway, the
+/// response is aborted and the file lacks its directory, so it cannot be opened.
+#[utoipa::path(post, path = "/v1/admin/access-exports", tag = "admin", request_body = NewAccessExport,
+    responses((status = 200, content((Binary = "application/zip"))),
+        (status = 404, description = "no_contact or no_session"),
+        (status = 409, description = "backfill_running or level_too_low")))]
+async fn create_access_export(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    LargeBody(body): LargeBody<NewAccessExport, BODY_BYTES>,
+) -> Result<Response, Problem> {
+    let NewAccessExport { contact_id, session, exclude, internal } = body;
+    let permit = shared.reporting.exports.admit(&*shared.runtime).await?;
+    let request = NewErasure { contact_id, session, exclude, ..NewErasure::default() };
+    let preview = Privacy::new(router.journals(), &router.secret()).preview(&request).await?;
+    let subject = request.contact_id.or(request.session).as_deref().and_then(SessionId::parse);
+    let subject = subject.ok_or(Code::Internal)?;
+    let contact = match preview.contacts.first().and_then(|id| ContactId::parse(id)) {
+        Some(id) => router.contacts().contact(id).await.map_err(unavailable)?,
+        None => None,
+    };
+    let included = preview.conversations.iter().filter(|conversation| !conversation.excluded);
+    let sessions =
+        included.rev().filter_map(|conversation| SessionId::parse(&conversation.session)).collect();
+    let scope = if internal { "with" } else { "without" };
+    let detail = format!("{} conversations, {scope} internal data", preview.count);
+    let event = caller.event("access_export").object(subject).detail(detail);
+    let (sender, body) = BodySender::channel(shared.runtime.clone());
+    let export = Export { shared: shared.0.clone(), router: router.0, contact, sessions, internal };
+    let (started, start) = oneshot::channel();
+    shared.runtime.spawn(Box::pin(async move {
+        let _permit = permit;
+        let change = match export.shared.begin_change(event).await {
+            Ok(change) => change,
+            Err(problem) => return drop(started.send(Err(problem))),
+        };
+        drop(started.send(Ok(())));
+        let result = export.write(sender).await;
+        if let Err(problem) = &result {
+            tracing::warn!(error = %problem.detail, "an access export failed midway, and its response is aborted");
+        }
+        change.finish(outcome(&result), None).await;
+    }));
+    start.await.map_err(|_| Code::Internal)??;
+    let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
+    Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)
+        .into_response())
+}
