@@ -2,8 +2,10 @@
 //! admin for every path under the prefix, so handlers do not check roles. The staff and ops listeners serve it;
 //! the public listener and edges do not.
 
+mod access_export;
 mod agents;
 pub mod audit;
+mod contacts;
 mod extract;
 pub mod guard;
 pub mod integrations;
@@ -28,6 +30,8 @@ pub fn routes() -> Routes {
         .merge(audit::routes())
         .merge(privacy::routes())
         .merge(integrations::routes())
+        .merge(access_export::routes())
+        .merge(contacts::routes())
 }
 
 /// The routes that only the ops listener serves. They are described in its OpenAPI document.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use axum::Json;
 use axum::extract::RawPathParams;
+use axum::response::{IntoResponse, Response};
 use holdfast_privacy::Privacy;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -57,7 +58,7 @@ async fn redact(
     Session(session): Session,
     (params, key): (RawPathParams, Key),
     Body(body): Body<Redaction>,
-) -> Result<Json<Written<'static>>, Problem> {
+) -> Result<Response, Problem> {
     let event = caller.event("message_redact").object(session);
     if !caller.is(StaffRole::Supervisor) && !caller.is(StaffRole::Admin) {
         shared.audit_access(&event, false);
@@ -78,7 +79,8 @@ async fn redact(
         }
         submit(&shared, &caller.who, session, request).await
     };
-    Ok(Json(Written::new(&id, None, &shared.audit_change(event, work).await?)))
+    let receipt = shared.audit_change(event, work).await?;
+    Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
 /// The length and audience of a text that the caller may read. Neither ever changes.

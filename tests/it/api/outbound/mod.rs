@@ -4,6 +4,7 @@
 mod bots;
 mod email;
 mod parsers;
+mod redaction;
 mod secrets;
 pub mod smtp_server;
 mod webhooks;

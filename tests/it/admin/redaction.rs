@@ -1,0 +1,209 @@
+//! Redaction through the API: every read path, in every state of a conversation.
+
+use serde_json::{Value, json};
+
+use super::support::{account, admin, audit_entries, start};
+use crate::support::http::{Answer, ask};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+const TABLES: &str = r#"
+[unit.other]
+title = "Other"
+[service.inbox]
+unit = "demo"
+queue = "support"
+async = true
+[mask.iban]
+live = "staff"
+[gms]
+service = { "Customer Support" = "support" }
+"#;
+
+/// Every text that the tests redact contains it.
+const CANARY: &str = "canary";
+
+async fn post(caller: &Agent, session: &str, below: &str, body: Value) -> Answer {
+    caller.ask("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send().await
+}
+
+async fn redact(caller: &Agent, session: &str, seq: &Value, body: Value) -> Answer {
+    post(caller, session, &format!("messages/{seq}/redact"), body).await
+}
+
+fn range(start: u32, end: u32) -> Value {
+    json!({"ranges": [{"start": start, "end": end}]})
+}
+
+/// Reads the conversation in every way. `absent` is nowhere, and `shown` is wherever the customer reads.
+async fn expect_everywhere(node: &Node, customer: &Customer, absent: &str, shown: &str) {
+    let session = &customer.session;
+    let staff = [
+        format!("/v1/sessions/{session}/events"),
+        format!("/v1/sessions/{session}/transcript"),
+        format!("/v1/records/{session}/transcript"),
+        format!("/v1/records/{session}/transcript?format=xml"),
+    ];
+    let reads = ["/events", "/transcript", "/transcript?format=xml"].map(|below| customer.ask("GET", below));
+    for read in reads.into_iter().chain(staff.map(|path| admin(node, "GET", &path))) {
+        let text = read.send().await.text;
+        assert!(text.contains(shown) && !text.contains(absent), "{text}");
+    }
+    let mut socket = customer.socket(0).await.expect("a socket");
+    let caught_up = |frame: &Value| {
+        assert!(!frame.to_string().contains(absent), "{frame}");
+        (frame["event"]["text"] == shown).then_some(())
+    };
+    socket.find(caught_up).await;
+    let matches =
+        admin(node, "GET", &format!("/v1/records/{session}/matches?q={absent}")).send().await.good();
+    assert_eq!(matches["seqs"], json!([]));
+    let found = admin(node, "GET", &format!("/v1/records?q={absent}")).send().await;
+    assert!(!found.text.contains(session), "{}", found.text);
+}
+
+async fn wait_for_hits(node: &Node, word: &str, total: u64) {
+    until("the search index", || async {
+        let page = admin(node, "GET", &format!("/v1/records?q={word}")).send().await.json();
+        (page["total"] == total && page["complete_from"].is_null()).then_some(())
+    })
+    .await;
+}
+
+/// Live updates, structured content, unmasked originals, notes and retried sends.
+async fn while_open(node: &Node, sue: &Agent, customer: &Customer) {
+    let session = &customer.session;
+    post(sue, session, "pull", json!({})).await.good();
+    let first = customer.send("first", "😀 pin canary1 ok").await.good();
+    let mut live = customer.socket(0).await.expect("a socket");
+    let mut body = range(6, 13);
+    body["id"] = json!("r1");
+    let redacted = redact(sue, session, &first["seq"], body.clone()).await.good();
+    let event = live.find(|frame| frame["event"].get("ranges").map(|_| frame["event"].clone())).await;
+    assert_eq!((&event["type"], &event["of"]), (&json!("message_redacted"), &first["seq"]));
+    assert_eq!((&event["ranges"], &event["by_staff"]), (&body["ranges"], &Value::Null));
+    let again = redact(sue, session, &first["seq"], body).await.good();
+    assert_eq!((&again["seq"], &again["repeated"]), (&redacted["seq"], &json!(true)));
+    assert_eq!(customer.send("first", "😀 pin canary1 ok").await.good()["seq"], first["seq"]);
+
+    let link = json!({"type": "link", "items": [{"title": "canary2", "url": "https://a.example/canary2"}]});
+    let written = [
+        post(sue, session, "messages", json!({"text": "Open canary2", "content": link})).await,
+        post(sue, session, "notes", json!({"text": "Said canary3"})).await,
+        customer.send("iban", "canary4 DE89370400440532013000").await,
+    ];
+    for answer in written {
+        redact(sue, session, &answer.good()["seq"], json!({})).await.good();
+    }
+    let public = customer.events().await.into_iter().filter(|event| event["type"] == "message_redacted");
+    assert_eq!(public.count(), 3, "the customer does not learn of the note");
+    expect_everywhere(node, customer, CANARY, "😀 pin ******* ok").await;
+
+    // Originals follow the stored events, and precede any new one.
+    let mut desk = sue.socket().await.expect("a socket");
+    assert!(desk.send(&json!({"op": "watch", "session": session, "from": 0})).await);
+    desk.message("😀 pin ******* ok").await;
+    customer.send("end", "That is all").await.good();
+    desk.find(|frame| {
+        assert!(!frame.to_string().contains(CANARY), "{frame}");
+        (frame["event"]["text"] == "That is all").then_some(())
+    })
+    .await;
+}
+
+async fn rejections(node: &Node, sue: &Agent, session: &str, seq: &Value) {
+    for (name, code) in [("ann", "not_allowed"), ("otto", "no_session")] {
+        let caller = Agent::sign_in(node, name).await;
+        assert_eq!(redact(&caller, session, seq, json!({})).await.code(), code, "{name}");
+    }
+    let many = json!({"ranges": vec![json!({"start": 0, "end": 1}); 17]});
+    for (body, code) in [
+        (json!({"ranges": []}), "malformed_field"),
+        (range(3, 3), "malformed_field"),
+        (range(0, 99), "malformed_field"),
+        (json!({"range": [0, 1]}), "malformed_json"),
+        (many, "too_large"),
+    ] {
+        assert_eq!(redact(sue, session, seq, body.clone()).await.code(), code, "{body}");
+    }
+    for other in [json!(0), json!(1), json!(9_999), json!(-1)] {
+        assert_eq!(redact(sue, session, &other, json!({})).await.code(), "no_message", "{other}");
+    }
+    let hold = json!({"session": session, "reference": "case 1"});
+    let hold = admin(node, "POST", "/v1/admin/holds").json(&hold).send().await.good();
+    assert_eq!(redact(sue, session, seq, json!({})).await.code(), "on_hold");
+    let release = format!("/v1/admin/holds/{}", hold["hold"]["id"].as_str().expect("an id"));
+    assert_eq!(admin(node, "DELETE", &release).send().await.status, 204);
+}
+
+async fn gms_history(node: &Node, sue: &Agent) {
+    let post = async |url: String, fields: &[(&str, &str)]| {
+        let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
+        ask("POST", &url).header("content-type", "application/x-www-form-urlencoded").text(form).send().await
+    };
+    let base = format!("{}/genesys/2/chat/support", node.public());
+    let chat = post(base.clone(), &[("nickname", "Ada")]).await.good();
+    let [id, user, key, alias] =
+        ["chatId", "userId", "secureKey", "alias"].map(|name| chat[name].as_str().expect(name));
+    let fields = [("userId", user), ("secureKey", key), ("alias", alias), ("transcriptPosition", "1")];
+    let seq = self::post(sue, id, "messages", json!({"text": "Code canary7"})).await.good()["seq"].clone();
+    redact(sue, id, &seq, range(5, 12)).await.good();
+    let history = post(format!("{base}/{id}/refresh"), &fields).await.text;
+    assert!(history.contains("Code *******") && !history.contains(CANARY), "{history}");
+}
+
+#[tokio::test]
+async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() {
+    let staff = [account("otto", "supervisor", "other"), account("adam", "admin", "demo")];
+    let mut node = start(&format!("{TABLES}{}", staff.concat())).await;
+    let (sue, customer) = (Agent::sign_in(&node, "sue").await, Customer::create(&node, "inbox").await);
+    let session = &customer.session;
+    while_open(&node, &sue, &customer).await;
+    gms_history(&node, &sue).await;
+
+    let parked = customer.send("parked", "parkedword here").await.good()["seq"].clone();
+    let archived = customer.send("archived", "archivedword here").await.good()["seq"].clone();
+    post(&sue, session, "park", json!({"after": archived})).await.good();
+    rejections(&node, &sue, session, &parked).await;
+    redact(&Agent::sign_in(&node, "adam").await, session, &parked, range(0, 10)).await.good();
+    node.kill();
+    node.start_again().await;
+    for absent in [CANARY, "parkedword"] {
+        expect_everywhere(&node, &customer, absent, "********** here").await;
+    }
+    let status = admin(&node, "GET", &format!("/v1/sessions/{session}")).send().await.good();
+    assert!(status["head"]["parked"].is_object(), "a redaction does not wake it: {status}");
+
+    let key = Agent::with_token(&node, KEY);
+    post(&key, session, "close", json!({})).await.good();
+    until("the record", || async {
+        let record = key.ask("GET", &format!("/v1/records/{session}")).send().await.json();
+        (record["state"] == "closed").then_some(())
+    })
+    .await;
+    wait_for_hits(&node, "archivedword", 1).await;
+    rejections(&node, &sue, session, &archived).await;
+    redact(&key, session, &archived, range(0, 12)).await.good();
+    expect_everywhere(&node, &customer, "archivedword", "************ here").await;
+    wait_for_hits(&node, "archivedword", 0).await;
+    node.kill();
+    node.start_again().await;
+    for absent in [CANARY, "parkedword", "archivedword"] {
+        expect_everywhere(&node, &customer, absent, "************ here").await;
+    }
+    assert_eq!(customer.send("archived", "archivedword here").await.good()["seq"], archived);
+
+    let entries = audit_entries(&node, &format!("action=message_redact&object={session}")).await;
+    assert_eq!(entries[0]["detail"], format!("seq {archived}, ranges 0-12"), "{entries:?}");
+    assert!(!format!("{entries:?}{}", node.log()).contains(CANARY));
+}
+
+#[tokio::test]
+async fn redaction_requires_level_3() {
+    let node = Plan::new().center(&center()).at_level_2().start().await;
+    let customer = Customer::create(&node, "support").await;
+    let seq = customer.send("m", "text").await.good()["seq"].clone();
+    let key = Agent::with_token(&node, KEY);
+    assert_eq!(redact(&key, &customer.session, &seq, json!({})).await.code(), "level_too_low");
+}
