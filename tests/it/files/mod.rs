@@ -22,7 +22,7 @@ fn photo(bytes: usize) -> Vec<u8> {
 }
 
 /// The copies in a node's directory.
-fn copies(folder: &Path) -> Vec<PathBuf> {
+pub fn copies(folder: &Path) -> Vec<PathBuf> {
     let Ok(entries) = std::fs::read_dir(folder) else { return Vec::new() };
     let paths = entries.map(|entry| entry.expect("readable").path());
     paths.flat_map(|path| if path.is_dir() { copies(&path) } else { vec![path] }).collect()

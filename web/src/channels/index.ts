@@ -8,7 +8,7 @@ export { BlockControl } from "./contact/Block.tsx";
 export { NewMessageButton, NewMessageDialog } from "./contact/NewMessage.tsx";
 export { type Recipient, startableChannels } from "./contact/recipient.ts";
 export { tChannel } from "./i18n.ts";
+export { redactionCount } from "./redaction/RedactDialog.tsx";
 export { readChannel, useObstacle, useSessionChannel } from "./session.ts";
 export { Quote } from "./timeline/Quote.tsx";
 export { describeMessageWrite, StaffTimeline } from "./timeline/StaffTimeline.tsx";
-export { redactionCount } from "./redaction/RedactDialog.tsx";

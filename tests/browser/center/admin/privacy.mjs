@@ -128,7 +128,7 @@ async function story(person) {
   await redactOpen(kim, sue);
   await kim.end();
   await sue.phase("wrap-up");
-  await sue.page.getByRole("button", { name: /^Complete/ }).click();
+  await sue.panel().locator("form.conclude").getByRole("button", { name: /^Complete/ }).click();
   await sue.phase("done");
   await redactArchived(sue);
   const admin = await holdAndExport(sue.page);

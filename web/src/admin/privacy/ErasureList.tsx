@@ -68,7 +68,7 @@ export function ErasureList() {
           <Button small disabled={!cursor} onClick={() => (cursors.value = cursors.value.slice(0, -1))}>
             {t("erasure.newer")}
           </Button>
-          <Button small disabled={!older} onClick={() => older && (cursors.value = [...cursors.value, older])}>
+          <Button small disabled={!older} onClick={() => (cursors.value = [...cursors.value, older ?? ""])}>
             {t("erasure.older")}
           </Button>
         </div>

@@ -41,7 +41,11 @@ export const SessionLink = ({ session, children }: { session: string; children: 
 );
 
 /** What a hold or an erasure request names. */
-export function Named({ of: { session, contact_id, service } }: { of: { session?: string; contact_id?: string; service?: string } }) {
+export function Named({
+  of: { session, contact_id, service },
+}: {
+  of: { session?: string; contact_id?: string; service?: string };
+}) {
   const id = <code>{session ?? contact_id ?? service}</code>;
   return (
     <>

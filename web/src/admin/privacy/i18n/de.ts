@@ -1,10 +1,10 @@
 import type { PrivacyTexts } from "../i18n.ts";
 
 export default {
-  "loading": "Wird geladen…",
-  "status": "Status",
-  "subject": "Betrifft",
-  "reference": "Aktenzeichen",
+  loading: "Wird geladen…",
+  status: "Status",
+  subject: "Betrifft",
+  reference: "Aktenzeichen",
   "reference.hint": "wird dauerhaft gespeichert; keine personenbezogenen Daten",
   "tab.label": "Thema",
   "tab.erasure": "Löschung",
@@ -24,7 +24,8 @@ export default {
   "find.count": { one: "{count} Kontakt gefunden", other: "{count} Kontakte gefunden" },
   "find.notAnId": "Eine Gesprächs-ID hat 36 Zeichen. Sie steht in der Adresse der Verlaufsseite.",
   "preview.title": "Gespräche",
-  "preview.hint": "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben.",
+  "preview.hint":
+    "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben.",
   "preview.none": "Es gibt keine Gespräche.",
   "preview.merged": "Das umfasst {count} zusammengeführte Kontakte.",
   "preview.include": "Einbeziehen",
@@ -40,8 +41,14 @@ export default {
   "erasure.held": "Daten mit Löschsperre werden erst gelöscht, wenn die Sperre aufgehoben ist.",
   "erasure.start": "Löschen…",
   "erasure.confirm": "Löschung bestätigen",
-  "erasure.contact": { one: "Der Kontakt und {count} Gespräch werden gelöscht, auch wenn es offen ist. Das ist endgültig.", other: "Der Kontakt und {count} Gespräche werden gelöscht, auch offene. Das ist endgültig." },
-  "erasure.conversations": { one: "{count} Gespräch wird gelöscht, auch wenn es offen ist. Das ist endgültig.", other: "{count} Gespräche werden gelöscht, auch offene. Das ist endgültig." },
+  "erasure.contact": {
+    one: "Der Kontakt und {count} Gespräch werden gelöscht, auch wenn es offen ist. Das ist endgültig.",
+    other: "Der Kontakt und {count} Gespräche werden gelöscht, auch offene. Das ist endgültig.",
+  },
+  "erasure.conversations": {
+    one: "{count} Gespräch wird gelöscht, auch wenn es offen ist. Das ist endgültig.",
+    other: "{count} Gespräche werden gelöscht, auch offene. Das ist endgültig.",
+  },
   "erasure.type": "Geben Sie zur Bestätigung die Zahl der Gespräche ein ({count})",
   "erasure.go": "Endgültig löschen",
   "erasure.requests": "Löschaufträge",
@@ -59,13 +66,15 @@ export default {
   "erasure.contactHeld": "Profil gesperrt",
   "erasure.retrying": "Neuer Versuch nach einem Fehler: {error}",
   "export.title": "Daten einer Person exportieren",
-  "export.intro": "Die ZIP-Datei enthält Profil, Gespräche und Dateien. Prüfen Sie vor dem Versand die Identität der anfragenden Person.",
+  "export.intro":
+    "Die ZIP-Datei enthält Profil, Gespräche und Dateien. Prüfen Sie vor dem Versand die Identität der anfragenden Person.",
   "export.internal": "Notizen und interne Nachrichten zur Prüfung in einem eigenen Ordner beilegen",
   "export.go": "ZIP-Datei herunterladen",
   "export.running": "Wird heruntergeladen…",
   "export.interrupted": "Der Export wurde unterbrochen, und nichts wurde gespeichert. Versuchen Sie es noch einmal.",
   "holds.title": "Löschsperre setzen",
-  "holds.intro": "Eine Löschsperre verhindert Löschaufträge, das Löschen nach Fristablauf, Schwärzungen und das Löschen von Dateien.",
+  "holds.intro":
+    "Eine Löschsperre verhindert Löschaufträge, das Löschen nach Fristablauf, Schwärzungen und das Löschen von Dateien.",
   "holds.place": "Sperre setzen",
   "holds.tooLate": "Die Sperre ist aktiv, aber hier hatte die Löschung schon begonnen: {ids}",
   "holds.active": "Aktive Sperren",
@@ -77,7 +86,8 @@ export default {
   "holds.releaseHint": "Wartende Löschaufträge und Aufbewahrungsfristen können die Daten dann sofort löschen.",
   "holds.releaseGo": "Sperre aufheben",
   "retention.title": "Aufbewahrungsregeln",
-  "retention.intro": "Die Fristen stehen in jedem Service (keep) und in den Datenschutz-Einstellungen. Daten ohne Regel bleiben unbegrenzt erhalten.",
+  "retention.intro":
+    "Die Fristen stehen in jedem Service (keep) und in den Datenschutz-Einstellungen. Daten ohne Regel bleiben unbegrenzt erhalten.",
   "retention.none": "Es gibt keine Regeln, daher wird nichts gelöscht.",
   "retention.data": "Daten",
   "retention.keep": "Frist",
@@ -93,8 +103,10 @@ export default {
   "retention.noPass": "Es gab noch keinen Lauf.",
   "retention.running": "Läuft seit {time}.",
   "retention.finished": "Beendet am {time}.",
-  "retention.counts": "Gelöschte Gespräche: {conversations}, Kontakte: {contacts}, Arbeitstage: {agent_days}. Wegen Sperre behalten: {held}.",
-  "retention.paused": "Das Löschen nach Fristablauf ist angehalten, weil die Serveruhr auf {time} gesprungen ist. Falls das nicht stimmt, korrigieren Sie zuerst die Uhr.",
+  "retention.counts":
+    "Gelöschte Gespräche: {conversations}, Kontakte: {contacts}, Arbeitstage: {agent_days}. Wegen Sperre behalten: {held}.",
+  "retention.paused":
+    "Das Löschen nach Fristablauf ist angehalten, weil die Serveruhr auf {time} gesprungen ist. Falls das nicht stimmt, korrigieren Sie zuerst die Uhr.",
   "retention.today": "Heutiges Datum",
   "retention.confirm": "Datum bestätigen und fortsetzen",
   "error.noSession": "Es gibt kein Gespräch mit dieser ID.",
