@@ -36,7 +36,7 @@ async fn search_all_contacts(
         Some(contact) => vec![contact],
         None => find_contacts(&reader, &center, &params, &units).await?,
     };
-    shared.audit(caller.name(), "contact_search", format!("{} found", found.len()), true);
+    shared.audit_access(&caller.event("contact_search").detail(format!("{} found", found.len())), true);
     Ok(Json(ContactList {
         contacts: found.iter().map(|contact| ContactSummary::new(contact, false)).collect(),
     }))

@@ -39,7 +39,8 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
 async fn search_contacts(user: ContactUser, params: Params) -> Result<Json<ContactList>, Problem> {
     let found = find_contacts(&user.router.contacts(), &user.center, &params, &user.readable).await?;
-    user.shared.audit_access(&user.staff.event("contact_search").detail(format!("{} found", found.len())), true);
+    user.shared
+        .audit_access(&user.staff.event("contact_search").detail(format!("{} found", found.len())), true);
     let contacts = found.iter().map(|contact| ContactSummary::new(contact, user.is_supervisor())).collect();
     Ok(Json(ContactList { contacts }))
 }

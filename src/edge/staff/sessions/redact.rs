@@ -5,7 +5,6 @@ use std::time::Duration;
 use axum::Json;
 use axum::extract::RawPathParams;
 use axum::response::{IntoResponse, Response};
-use holdfast_privacy::Privacy;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -14,6 +13,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::{Body, Key};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::admin::{require_level, unavailable};
 use crate::json::bodies::TextRange;
 use crate::json::errors::{Code, Problem};
@@ -74,7 +74,7 @@ async fn redact(
     let act = Act::Redact { redaction, audience };
     let request = ActRequest { by: caller.who.by.clone(), id: id.clone(), after: None, act };
     let work = async {
-        if Privacy::new(router.journals(), &router.secret()).is_held(session).await.map_err(unavailable)? {
+        if privacy(&*router.0).is_held(session).await.map_err(unavailable)? {
             return Err(Code::OnHold.into());
         }
         submit(&shared, &caller.who, session, request).await

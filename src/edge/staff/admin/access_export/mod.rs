@@ -14,13 +14,13 @@ mod html;
 
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
-use holdfast_privacy::Privacy;
 use holdfast_privacy::api::NewErasure;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use self::export::Export;
 use super::audit::outcome;
+use super::privacy::privacy;
 use super::{LargeBody, unavailable};
 use crate::edge::auth::Staff;
 use crate::edge::http::download::BodySender;
@@ -69,7 +69,7 @@ async fn create_access_export(
     let NewAccessExport { contact_id, session, exclude, internal } = body;
     let permit = shared.reporting.exports.admit(&*shared.runtime).await?;
     let request = NewErasure { contact_id, session, exclude, ..NewErasure::default() };
-    let preview = Privacy::new(router.journals(), &router.secret()).preview(&request).await?;
+    let preview = privacy(&*router.0).preview(&request).await?;
     let subject = request.contact_id.or(request.session).as_deref().and_then(SessionId::parse);
     let subject = subject.ok_or(Code::Internal)?;
     let contact = match preview.contacts.first().and_then(|id| ContactId::parse(id)) {
