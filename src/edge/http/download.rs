@@ -25,10 +25,10 @@ pub struct BodySender {
 impl BodySender {
     /// A sender and its body.
     pub fn channel(runtime: Arc<dyn Runtime>) -> (Self, Body) {
-        let (pieces, receiver) = mpsc::channel(1);
+        let (pieces, receiver) = mpsc::channel::<Option<Vec<u8>>>(1);
         let body = Body::from_stream(stream::try_unfold(receiver, |mut receiver| async move {
             let piece = receiver.recv().await.ok_or_else(|| StreamError::from("the export is incomplete"))?;
-            Ok::<_, StreamError>(piece.map(|piece: Vec<u8>| (piece, receiver)))
+            Ok::<_, StreamError>(piece.map(|piece| (piece, receiver)))
         }));
         (Self { pieces, runtime }, body)
     }
