@@ -15,7 +15,7 @@ mod activity;
 mod adapters;
 mod attachments;
 pub mod check;
-mod hosts;
+pub mod hosts;
 mod incoming;
 mod jobs;
 mod outgoing;
