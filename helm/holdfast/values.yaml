@@ -65,6 +65,11 @@ secrets:
 # https://chat.example.com. Channels and resume email need it; [messaging] in center.toml overrides it.
 publicUrl: ""
 
+admin:
+  # What the console at /admin may do: edit, read-only (a pipeline runs `holdfast apply`), or "off".
+  # In every mode, center.secretName only seeds an empty store.
+  console: edit
+
 # Uploaded files. By default they are stored next to the embedded store, or in Cassandra (up to 10 MiB each).
 files:
   # For a bucket, set settings.files.url, such as "s3://chat-files". This is the Secret with the key `key`:

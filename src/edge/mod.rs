@@ -67,6 +67,8 @@ pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
 pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>, frame_ancestors: &[String]) -> Router {
     let routes = authenticated(openapi::documented(Surface::Staff), &shared);
     let routes = routes.merge(pages::staff(frame_ancestors)).fallback(no_route);
+    let routes =
+        routes.layer(middleware::from_fn_with_state(Arc::clone(&shared), staff::admin::config::hide_if_off));
     around(routes, Surface::Staff, shared).layer(Extension(router))
 }
 

@@ -17,6 +17,7 @@ use super::gms::Clients;
 use super::http::address::Proxies;
 use super::live::drain::StaggeredClose;
 use super::responses::Latest;
+use super::staff::admin::config::Console;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
 use crate::files::Files;
@@ -84,6 +85,8 @@ pub struct ApiState {
     pub reporting: Reporting,
     /// On a node, its search index and those of its peers.
     pub indexes: Indexes,
+    /// The mode of the admin console, and its cache of parsed versions.
+    pub console: Console,
     /// On a node, its client for external systems.
     pub outbound: OnceLock<Arc<Outbound>>,
     /// On a node, the stored audit log.
@@ -124,6 +127,7 @@ impl ApiState {
             channels: OnceLock::new(),
             reporting: Reporting::default(),
             indexes: Indexes::default(),
+            console: Console::default(),
             outbound: OnceLock::new(),
             audit_log: OnceLock::new(),
             audit,

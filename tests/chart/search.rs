@@ -1,4 +1,4 @@
-//! Which pods keep a search index, and where.
+//! Which pods keep a search index and where, and which serve the admin console.
 
 use serde_json::Value;
 
@@ -38,6 +38,20 @@ fn only_nodes_index_and_they_use_their_existing_volume() {
     }
     let off = tools.render(&["--set", CLUSTER, "--set", "search.enabled=false"]);
     assert_eq!(variable(&off, "HOLDFAST_SEARCH__INDEX"), [Some("false"), Some("false"), None]);
+}
+
+#[test]
+fn the_console_mode_reaches_nodes_and_learners() {
+    let Some(tools) = tools() else { return };
+    for (values, mode) in [
+        ("admin=null", None),
+        ("admin.console=read-only", Some("read-only")),
+        ("admin.console=off", Some("off")),
+        ("admin.console=false", Some("off")),
+    ] {
+        let objects = tools.render(&["--set", CLUSTER, "--set", values]);
+        assert_eq!(variable(&objects, "HOLDFAST_ADMIN__CONSOLE"), [mode, mode, None], "{values}");
+    }
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use holdfast_core::center::version::text_hash;
 use holdfast_core::center::{self, Difference, Origin, Problem};
 use holdfast_core::limits::{CENTER_BYTES, PROBLEMS_MAX};
 use serde::Serialize;
@@ -58,6 +59,17 @@ impl Proposal {
         match self {
             Self::Edits(edits) => edits,
             Self::Rollback(_) | Self::Reapply(_) => &[],
+        }
+    }
+
+    /// A digest that tells proposals apart. It does not cover passwords, and must not be shown.
+    #[must_use]
+    pub fn fingerprint(&self) -> String {
+        match self {
+            Self::Edits(edits) => text_hash(&serde_json::json!(edits).to_string()),
+            Self::Rollback(version) | Self::Reapply(Overwrite { file: version, .. }) => {
+                text_hash(version.text())
+            }
         }
     }
 

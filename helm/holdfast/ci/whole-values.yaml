@@ -8,6 +8,7 @@ cassandra:
 center: {secretName: holdfast-center}
 files: {secretName: holdfast-files}
 export: {secretName: holdfast-export}
+admin: {console: read-only}
 search: {persistence: {enabled: true, size: 20Gi}}
 settings:
   search: {max_age: 730d}

@@ -25,6 +25,7 @@ use super::lifecycle::Lifecycle;
 use super::logs;
 use super::ops::{self, Admit, ClusterAdmin, Person};
 use crate::center::StaffRole;
+use crate::center::version::{Provenance, VersionSource};
 use crate::edge::http::address::Proxies;
 use crate::edge::{self, AuditLine, auth};
 use crate::files::sweep::Sweeper;
@@ -107,6 +108,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
+    shared.console.set_mode(settings.admin.console);
     if settings.search.index {
         shared.indexes.set_local(start_indexer(settings, &*router));
     }
@@ -200,8 +202,18 @@ async fn begin_with(
              already has a configuration; run `holdfast apply`, or start with an empty store"
         );
     }
+    if let Ok(Some((version, active))) = router.center_text(None).await
+        && active != text
+    {
+        tracing::info!(
+            version,
+            "the initial configuration is ignored, because the store has a different one; change it in the \
+             console or with `holdfast apply`"
+        );
+    }
     while router.center().version == 0 {
-        match router.apply_center(0, text.clone()).await {
+        let seed = Provenance { source: VersionSource::Seed, ..Provenance::default() };
+        match router.apply_center_as(0, text.clone(), seed).await {
             Ok(_) => {
                 if text == demo::CENTER {
                     begin_responses(router).await?;

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Context as _, bail};
 
 use super::super::exit::Exit;
+use super::admin::consequences::{warn_of_overwritten, warn_of_retention};
 use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Wrong};
 use crate::center::{self, Center, Origin, Parsed, Problem, Source};
@@ -73,8 +74,8 @@ fn parse(texts: &[(String, String)], origin: Origin) -> Read {
 }
 
 /// A stored version that is applied again must pass today's rules, which may be stricter.
-fn check_rollback(version: u64, text: String) -> Result<String, Wrong> {
-    let (_, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
+fn check_rollback(version: u64, text: String) -> Result<(Center, String), Wrong> {
+    let (center, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
         Wrong(format!(
             "version {version} cannot be applied again, because this release checks it more strictly:\n{}\n\
              Save it with `holdfast export --version {version} > center.toml`, correct the file and apply that.",
@@ -82,28 +83,32 @@ fn check_rollback(version: u64, text: String) -> Result<String, Wrong> {
         ))
     })?;
     print_warnings(&warnings);
-    Ok(text)
+    Ok((center, text))
 }
 
 /// Applies files, or an older version.
 pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let files = match options.version {
-        None => Some(read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?.1),
+        None => Some(read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?),
         Some(_) => None,
     };
     block_on(async {
         let (current, _) = node.fetch(CONFIG, None).await?;
         let base = options.base.unwrap_or(current);
-        let text = match files {
-            Some(text) => text,
+        let (center, text) = match files {
+            Some(read) => read,
             None => {
                 let (version, text) = node.fetch(CONFIG, options.version).await?;
                 check_rollback(version, text)?
             }
         };
+        warn_of_retention(&node, &center, &text).await;
         let version = node.apply(CONFIG, base, text).await?;
         println!("version {version} is active");
+        if options.base.is_none() {
+            warn_of_overwritten(&node, version).await;
+        }
         Ok(Exit::Stopped)
     })
 }
@@ -111,8 +116,12 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
 /// Shows what applying would change.
 pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
-    let (new, _) = read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?;
-    let (version, text) = block_on(node.fetch(CONFIG, None))?;
+    let (new, new_text) = read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (version, text) = block_on(async {
+        let active = node.fetch(CONFIG, None).await?;
+        warn_of_retention(&node, &new, &new_text).await;
+        Ok(active)
+    })?;
     let (old, ..) = parse(&[(format!("version {version}"), text)], Origin::Stored)
         .map_err(|findings| anyhow::anyhow!(findings.join("\n")))
         .context("this release cannot read the node's configuration")?;

@@ -45,6 +45,7 @@ pub struct Cli {
 const EXIT_CODES: &str = "\
 Examples:
   holdfast serve --demo --data /tmp/holdfast-demo    # Run a demo contact center
+  holdfast init                                      # Create a new contact center
   holdfast config check center.toml                  # Validate a configuration
   holdfast apply center.toml                         # Apply it to a running node
   holdfast cluster status                            # Show nodes, shards and the Raft quorum
@@ -61,6 +62,8 @@ Exit codes:
 /// What can be asked.
 #[derive(Debug, Subcommand)]
 pub enum Command {
+    /// Create the files of a new contact center, with its first admin.
+    Init(admin::init::Init),
     /// Run a node, or an edge that serves only customers.
     Serve(Box<Serve>),
     /// Validate configuration files, list the available settings, or print a JSON Schema.
@@ -238,7 +241,8 @@ The schema does not cover references between tables, or templates. `holdfast con
 /// Options of `apply`.
 #[derive(Debug, Args)]
 #[command(after_help = "\
-The files are validated locally, then replace the whole configuration.
+The files are validated locally, then replace the whole configuration. Without --base, they also replace
+changes that were made in the console; a warning lists those.
 
 Examples:
   holdfast apply center.toml flows.toml
@@ -296,6 +300,7 @@ pub struct Remote {
 #[must_use]
 pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> ExitCode {
     let done = match command {
+        Command::Init(options) => admin::init::run(&options),
         Command::Serve(options) => serve::serve(&options, build),
         Command::Config(Config::Check { config, files }) => process::check(config, &files),
         Command::Config(Config::Keys) => process::keys(),

@@ -101,6 +101,11 @@ impl Node {
         Ok(self.send(self.client.post(format!("{}{path}", self.url)).json(body)).await?.json().await?)
     }
 
+    /// Posts a text, and reads the JSON of the response.
+    pub async fn post_text<T: DeserializeOwned>(&self, path: &str, text: String) -> anyhow::Result<T> {
+        Ok(self.send(self.client.post(format!("{}{path}", self.url)).body(text)).await?.json().await?)
+    }
+
     /// Applies a text that was made from `base`; answers the new version.
     pub async fn apply(&self, path: &str, base: u64, text: String) -> anyhow::Result<u64> {
         let request = self.client.put(format!("{}{path}", self.url)).header("if-match", base).body(text);

@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 76] = [
+pub const KEYS: [Key; 77] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -331,6 +331,12 @@ pub const KEYS: [Key; 76] = [
         "",
         "URL, such as https://chat.example.com",
         "Where providers and customers reach the public listener, unless center.toml has `[messaging]`.",
+    ),
+    key(
+        "admin.console",
+        "\"edit\"",
+        "edit, read-only, off",
+        "With `read-only` the console cannot change the configuration. With `off` the staff listener has no `/admin` or `/v1/admin`.",
     ),
     key(
         "search.index",

@@ -303,7 +303,7 @@ impl Reading {
         let (create, files) = (self.section("create"), self.section("files"));
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
         let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
-        let (search, export) = (self.section("search"), self.section("export"));
+        let (search, export, admin) = (self.section("search"), self.section("export"), self.section("admin"));
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -318,6 +318,7 @@ impl Reading {
             files: files?,
             secrets: secrets?,
             messaging: messaging?,
+            admin: admin?,
             search: search?,
             export: export?,
             export_key: None,

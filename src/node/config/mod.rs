@@ -2,6 +2,7 @@
 //! then flags; the later wins. What the contact center is lives in the store and never here.
 
 mod addresses;
+mod admin;
 mod cassandra;
 mod environment;
 mod export;
@@ -23,6 +24,7 @@ use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
 pub use addresses::{AddressList, Networks, Origins};
+pub use admin::Admin;
 pub use cassandra::Cassandra;
 pub use environment::{OTHERS, UnknownVariable, unknown_variables};
 pub use export::{Export, ExportAt};
@@ -62,6 +64,9 @@ pub struct Settings {
     /// The default of `[messaging]` in the contact center configuration.
     #[serde(default)]
     pub messaging: Messaging,
+    /// The admin console.
+    #[serde(default)]
+    pub admin: Admin,
     /// This node's search index.
     #[serde(default)]
     pub search: Search,

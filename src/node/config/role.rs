@@ -39,6 +39,7 @@ pub(super) fn forbidden(key: &str) -> Option<&'static str> {
         key if key.starts_with("files.") => Some("is not allowed on an edge, which stores no files"),
         key if key.starts_with("export.") => Some("is not allowed on an edge, which writes no export"),
         key if key.starts_with("search.") => Some("is not allowed on an edge, which has no search index"),
+        "admin.console" => Some("is not allowed on an edge, which has no admin console"),
         "secrets.directory" => Some("is not allowed on an edge, which receives identity keys from the nodes"),
         "messaging.public_url" => Some("is not allowed on an edge, which builds no links"),
         key if key.starts_with("listen.staff.") => {

@@ -11,6 +11,7 @@ use super::super::logs::audit;
 use super::admin::admin;
 use super::trail::Trail;
 use super::{Ops, Problem};
+use crate::center::version::Provenance;
 use crate::edge::resource::{Binary, handlers};
 use crate::json::responses::NewVersion;
 use crate::shard::api::{ApplyError, RequestError};
@@ -54,9 +55,10 @@ async fn apply_config(
 ) -> Result<Json<NewVersion>, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
+    let provenance = Provenance { author: person.name.clone(), ..Provenance::default() };
     let body = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     let apply = async {
-        match inside.router.apply_center(base, body).await {
+        match inside.router.apply_center_as(base, body, provenance).await {
             Ok(version) => {
                 audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
                 Ok(Json(NewVersion { version, warnings: Vec::new() }))

@@ -91,6 +91,10 @@ spec:
             {{- else if $hasIndexVolume }}
             {{- include "holdfast.env" (list "search.directory" "/var/lib/holdfast-search/index") | trim | nindent 12 }}
             {{- end }}
+            {{- $console := toString (.Values.admin).console | replace "false" "off" }}
+            {{- if has $console (list "read-only" "off") }}
+            {{- include "holdfast.env" (list "admin.console" $console) | trim | nindent 12 }}
+            {{- end }}
             {{- with .Values.publicUrl }}
             {{- include "holdfast.env" (list "messaging.public_url" .) | trim | nindent 12 }}
             {{- end }}

@@ -5,6 +5,7 @@
 mod access_export;
 mod agents;
 pub mod audit;
+pub mod config;
 mod contacts;
 mod extract;
 pub mod guard;
@@ -28,6 +29,7 @@ pub fn routes() -> Routes {
         // One line per resource.
         .merge(agents::routes())
         .merge(audit::routes())
+        .merge(config::routes())
         .merge(privacy::routes())
         .merge(integrations::routes())
         .merge(access_export::routes())
@@ -37,6 +39,7 @@ pub fn routes() -> Routes {
 /// The routes that only the ops listener serves. They are described in its OpenAPI document.
 pub fn ops_routes() -> Routes {
     OpenApiRouter::new()
+        .merge(config::ops_routes())
         // One line per resource.
         .merge(privacy::ops_routes())
 }

@@ -1,4 +1,6 @@
 //! Commands for administrators: first run, credentials, records, erasure and store maintenance.
 
+pub mod consequences;
 pub mod erasure;
+pub mod init;
 pub mod secrets;

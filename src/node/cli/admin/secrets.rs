@@ -15,12 +15,16 @@ const SHORTEST: usize = password::MIN_CHARS;
 
 /// Reads a password and prints its hash.
 pub fn hash_password() -> anyhow::Result<Exit> {
-    let password = read_password()?;
+    println!("{}", hash_new(&read_password("Password: ")?)?);
+    Ok(Exit::Stopped)
+}
+
+/// Hashes a password that is long enough.
+pub fn hash_new(password: &str) -> anyhow::Result<String> {
     if password.chars().count() < SHORTEST {
         bail!(Wrong(format!("a password must have at least {SHORTEST} characters")));
     }
-    println!("{}", hash(&password)?);
-    Ok(Exit::Stopped)
+    hash(password)
 }
 
 /// The hash of a password as the contact center's configuration holds it: argon2id in PHC form.
@@ -28,16 +32,23 @@ pub fn hash(password: &str) -> anyhow::Result<String> {
     password::hash(password).map_err(|error| anyhow::anyhow!("cannot hash the password: {error}"))
 }
 
-/// Makes a key, prints it and its hash.
-pub fn hash_key() -> anyhow::Result<Exit> {
+/// A new API key and its hash.
+pub fn new_key() -> anyhow::Result<(String, String)> {
     let mut random = [0; 32];
     aws_lc_rs::rand::fill(&mut random)
         .map_err(|_| anyhow::anyhow!("the system's random number generator is unavailable"))?;
     let key = format!("hk_{}", hex(&random));
+    let hash = hex(digest(&SHA256, key.as_bytes()).as_ref());
+    Ok((key, hash))
+}
+
+/// Makes a key, prints it and its hash.
+pub fn hash_key() -> anyhow::Result<Exit> {
+    let (key, hash) = new_key()?;
     eprintln!("API key (shown only once; give it to the client program):");
     println!("{key}");
     eprintln!("Hash for the contact center configuration:");
-    println!("{}", hex(digest(&SHA256, key.as_bytes()).as_ref()));
+    println!("{hash}");
     Ok(Exit::Stopped)
 }
 
@@ -45,11 +56,12 @@ fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-fn read_password() -> anyhow::Result<String> {
+/// Reads a line from standard input. A terminal shows the prompt, and not the input.
+pub fn read_password(prompt: &str) -> anyhow::Result<String> {
     let input = std::io::stdin();
     let before = if input.is_terminal() { Some(tcgetattr(&input)?) } else { None };
     if let Some(before) = &before {
-        eprint!("Password: ");
+        eprint!("{prompt}");
         let mut silent = before.clone();
         silent.local_modes.remove(LocalModes::ECHO);
         tcsetattr(&input, OptionalActions::Flush, &silent)?;

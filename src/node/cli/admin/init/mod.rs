@@ -1,0 +1,164 @@
+//! `init`: writes the files of a new contact center. It never overwrites a file.
+
+use std::fs::OpenOptions;
+use std::io::{IsTerminal as _, Write as _};
+use std::os::unix::fs::OpenOptionsExt as _;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, bail};
+use clap::Args;
+
+use super::secrets;
+use crate::center::{self, Source, quoted};
+use crate::node::cli::Wrong;
+use crate::node::config::{DEFAULT_FILE, Flags, Sources, load};
+use crate::node::exit::Exit;
+use crate::text::encoding;
+
+const SETTINGS: &str = include_str!("holdfast.toml");
+/// The `store.directory` of [`SETTINGS`].
+const DATA_DIRECTORY: &str = "holdfast-data";
+const CENTER_FILE: &str = "center.toml";
+const KEY_FILE: &str = "admin.key";
+const DEFAULT_ADMIN: &str = "admin";
+
+/// Options of `init`.
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Writes holdfast.toml, center.toml and admin.key, readable only by you. At a terminal it asks for what is
+missing. Otherwise the admin is named `admin`, and the password is read from standard input.
+
+Examples:
+  holdfast init
+  holdfast init /srv/holdfast --admin ann@example.com --password-file password.txt")]
+pub struct Init {
+    /// Directory for the files; it is created if necessary
+    #[arg(value_name = "DIR", default_value = ".")]
+    directory: PathBuf,
+    /// Sign-in name of the first admin
+    #[arg(long, value_name = "NAME")]
+    admin: Option<String>,
+    /// File containing that admin's password, of at least 8 characters
+    #[arg(long, value_name = "FILE")]
+    password_file: Option<PathBuf>,
+}
+
+/// Writes and validates the files, and prints the next steps.
+pub fn run(options: &Init) -> anyhow::Result<Exit> {
+    let directory = &options.directory;
+    let names = [DEFAULT_FILE, CENTER_FILE, KEY_FILE, DATA_DIRECTORY];
+    if let Some(path) =
+        names.iter().map(|name| directory.join(name)).find(|path| path.symlink_metadata().is_ok())
+    {
+        bail!(Wrong(format!("{} already exists; choose a new directory: holdfast init DIR", path.display())));
+    }
+    let admin = admin_name(options)?;
+    let (key, key_hash) = secrets::new_key()?;
+    // The name is checked before the password is typed.
+    check(&center_text(&admin, "", &key_hash))?;
+    let center = center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash);
+    check(&center)?;
+    std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
+    let mut written = Vec::new();
+    let files = [(DEFAULT_FILE, SETTINGS), (CENTER_FILE, &center), (KEY_FILE, &format!("{key}\n"))];
+    let result =
+        files.iter().try_for_each(|(name, text)| write_new(&directory.join(name), text, &mut written));
+    let settings = result.and_then(|()| {
+        let sources = Sources::of_process(Some(directory.join(DEFAULT_FILE)), Flags::new());
+        Ok(load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?)
+    });
+    // A second attempt must not find half of the files.
+    let settings =
+        settings.inspect_err(|_| written.iter().for_each(|path| drop(std::fs::remove_file(path))))?;
+    println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {KEY_FILE}. Start the server:\n");
+    if directory != Path::new(".") {
+        println!("  cd {}", shell_word(directory));
+    }
+    println!("  holdfast serve --center {CENTER_FILE}\n");
+    println!("Then open http://{}/admin and sign in as {admin}.", settings.listen.staff.address);
+    println!(
+        "Keep {KEY_FILE} safe. It authorizes commands, such as `holdfast export --key-file {KEY_FILE}`."
+    );
+    Ok(Exit::Stopped)
+}
+
+fn admin_name(options: &Init) -> anyhow::Result<String> {
+    let mut name = options.admin.clone().unwrap_or_default();
+    if options.admin.is_none() && std::io::stdin().is_terminal() {
+        eprint!("Sign-in name of the first admin [{DEFAULT_ADMIN}]: ");
+        std::io::stdin().read_line(&mut name)?;
+    }
+    let name = name.trim();
+    Ok(if name.is_empty() && options.admin.is_none() { DEFAULT_ADMIN } else { name }.to_owned())
+}
+
+fn password(options: &Init) -> anyhow::Result<String> {
+    let Some(file) = &options.password_file else {
+        let password = secrets::read_password("Password: ")?;
+        if std::io::stdin().is_terminal() && secrets::read_password("Repeat the password: ")? != password {
+            bail!(Wrong("the two passwords differ".to_owned()));
+        }
+        return Ok(password);
+    };
+    let wrong = |why: String| Wrong(format!("--password-file {}: {why}", file.display()));
+    let bytes = std::fs::read(file).map_err(|error| wrong(error.to_string()))?;
+    let text = encoding::text(&bytes).map_err(|_| wrong("must be text; save it as UTF-8".to_owned()))?;
+    let password = text.trim_end_matches('\n');
+    if password.contains('\n') {
+        bail!(wrong("must have only one line".to_owned()));
+    }
+    Ok(password.to_owned())
+}
+
+fn center_text(admin: &str, password_hash: &str, key_hash: &str) -> String {
+    let nick = toml::Value::from(admin.split('@').next().unwrap_or(admin));
+    format!(
+        r#"# The contact center. This file only seeds an empty store; afterwards, make changes in the console at
+# /admin. `holdfast export` prints the active version.
+
+# A part of the company. Staff see only the conversations of their units.
+[unit.main]
+title = "Main"
+
+# No role includes another, so the first admin has all three.
+[agent.{}]
+nick = {nick}
+units = ["main"]
+roles = ["agent", "supervisor", "admin"]
+password_hash = "{password_hash}"
+
+# The API key in {KEY_FILE}, for commands and for when no admin can sign in.
+[key.admin]
+key_sha256 = "{key_hash}"
+roles = ["admin"]
+units = ["main"]
+
+# Retention periods go here and into each service. Nothing is deleted without one.
+[privacy]
+"#,
+        quoted(admin)
+    )
+}
+
+fn check(text: &str) -> Result<(), Wrong> {
+    center::parse(&[Source { name: CENTER_FILE, text }]).map(drop).map_err(|problems| {
+        let first = problems.first().map(|problem| problem.message.as_str()).unwrap_or_default();
+        Wrong(format!("the admin's name is invalid: {first}"))
+    })
+}
+
+fn write_new(path: &Path, text: &str, written: &mut Vec<PathBuf>) -> anyhow::Result<()> {
+    let cannot = || format!("cannot write {}", path.display());
+    let mut file =
+        OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).with_context(cannot)?;
+    written.push(path.to_owned());
+    file.write_all(text.as_bytes()).with_context(cannot)
+}
+
+/// A path as an argument in a POSIX shell.
+fn shell_word(path: &Path) -> String {
+    let text = path.display().to_string();
+    let text = if text.starts_with('-') { format!("./{text}") } else { text };
+    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));
+    if is_plain { text } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}
