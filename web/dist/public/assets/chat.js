@@ -2259,19 +2259,19 @@ function ad(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var od = {
+var od = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), sd = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, sd = ({ kind: e }) => od[e] ?? !0;
+}, cd = ({ kind: e }) => sd[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function cd({ model: e, audience: t = "all", low: n = !1 }) {
+function ld({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return ud(e, (e) => r.add(e, o.current));
+		if (r && e && a) return dd(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
 		ref: i,
 		type: "file",
@@ -2290,11 +2290,11 @@ function cd({ model: e, audience: t = "all", low: n = !1 }) {
 		onClick: () => i.current?.click()
 	})] });
 }
-var ld = (e) => [...e?.files ?? []];
-function ud(e, t) {
+var ud = (e) => [...e?.files ?? []];
+function dd(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ld(e.clipboardData);
+		let n = ud(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2302,32 +2302,32 @@ function ud(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ld(e.dataTransfer);
+		let n = ud(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var dd = [
+var fd = [
 	410,
 	413,
 	415,
 	422
 ];
-function fd({ model: e }) {
+function pd({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? Y("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": W("file.pending"),
-		children: t.uploads.value.map((t) => Y(pd, {
+		children: t.uploads.value.map((t) => Y(md, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function pd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+function md({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
 	let o = pr(t.name), s = () => a.files?.cancel(e);
 	return Y("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
@@ -2359,7 +2359,7 @@ function pd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 			role: "alert",
 			children: [
 				Y("p", { children: li(i) }),
-				!dd.includes(i.status ?? 0) && Y(Z, {
+				!fd.includes(i.status ?? 0) && Y(Z, {
 					onClick: () => a.files?.retry(e),
 					children: W("file.again")
 				}),
@@ -2379,7 +2379,7 @@ function pd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 	});
 }
 // src/conversation/files/files.ts
-var md = 4, hd = 24e4, gd = ca, _d = class {
+var hd = 4, gd = 24e4, _d = ca, ef = class {
 	constructor(e, t, n = "") {
 		K(this, "uploads", z([])), K(this, "limits", z(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
@@ -2389,7 +2389,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await gd("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await _d("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2427,7 +2427,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = gd("GET /v1/sessions/{session}/files/{seq}", {
+		let r = _d("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2440,11 +2440,11 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + hd
+			until: Date.now() + gd
 		}), r;
 	}
 	remove(e) {
-		return gd("DELETE /v1/sessions/{session}/files/{seq}", {
+		return _d("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2461,7 +2461,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= md && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hd && !!n?.status;
 				n && aa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2483,7 +2483,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...ef(t),
+					...tf(t),
 					status: e
 				});
 			}, this.current = {
@@ -2493,7 +2493,7 @@ var md = 4, hd = 24e4, gd = ca, _d = class {
 		});
 	}
 };
-function ef(e) {
+function tf(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2501,11 +2501,11 @@ function ef(e) {
 	}
 }
 // src/conversation/model.ts
-var tf = 30, nf = 8e3, rf = 9e5, af = class {
+var nf = 30, rf = 8e3, af = class {
 	constructor(e) {
-		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", z([])), K(this, "parties", z(new Map())), K(this, "outbox", z([])), K(this, "typists", z(new Map())), K(this, "answers", z(new Map())), K(this, "originals", z(new Map())), K(this, "read", z(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
+		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", z([])), K(this, "parties", z(new Map())), K(this, "outbox", z([])), K(this, "typists", z(new Map())), K(this, "answers", z(new Map())), K(this, "originals", z(new Map())), K(this, "read", z(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new _d(t, e.token, e.through) : null, this.thread = new eo({
+		this.options = e, this.session = t, this.files = e.token ? new ef(t, e.token, e.through) : null, this.thread = new eo({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2519,7 +2519,7 @@ var tf = 30, nf = 8e3, rf = 9e5, af = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || to(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : to(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2543,14 +2543,7 @@ var tf = 30, nf = 8e3, rf = 9e5, af = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), nf))), (r.size || this.typists.value.size) && (this.typists.value = r);
-	}
-	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), rf);
-		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
-			let e = new Map(this.originals.value);
-			e.delete(t), this.originals.value = e;
-		}, r)));
+		}), rf))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
 		let e = this.eventList.findLast((e) => id(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
@@ -2569,11 +2562,21 @@ var tf = 30, nf = 8e3, rf = 9e5, af = class {
 	}
 	dispose() {
 		clearTimeout(this.flushTimer);
-		for (let e of [...this.typingTimers.values(), ...this.originalTimers.values()]) clearTimeout(e);
+		for (let e of this.typingTimers.values()) clearTimeout(e);
 		this.thread.dispose();
 	}
+	redact({ of: e, ranges: t }) {
+		this.eventList = this.eventList.map((n) => {
+			if (n.seq !== e || !("text" in n)) return n;
+			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
+			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
+				...s,
+				text: od(s.text, t)
+			};
+		});
+	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), id(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), id(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2594,7 +2597,7 @@ var tf = 30, nf = 8e3, rf = 9e5, af = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= tf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), tf - e);
+		e >= nf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), nf - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
@@ -3150,7 +3153,7 @@ function mp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 // src/chat/notify/push.ts
 var hp = `push.${J.service}`, gp = z(null);
 async function _p(e) {
-	e?.vapid_key && "PushManager" in window && (gp.value = await U(() => import("./chat-notify-subscription.js"), [], import.meta.url));
+	e?.vapid_key && "PushManager" in window && (gp.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
 }
 var em = class {
 	constructor(e, t) {
@@ -3411,7 +3414,7 @@ var oh = class {
 	"bot"
 ];
 function uh(e, t) {
-	return e.type === "message" ? lh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? sd(e) : e.type === "closed";
+	return e.type === "message" ? lh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? cd(e) : e.type === "closed";
 }
 // src/chat/chat.ts
 var $ = new ao("localStorage", "holdfast."), dh = class {
@@ -3613,7 +3616,7 @@ function _h({ chat: e, title: t }) {
 						id: "pending",
 						onEdit: (t) => e.text.value = tg(e.text.value, t)
 					}),
-					Y(fd, { model: n }),
+					Y(pd, { model: n }),
 					e.ended.value === "token" && Y("p", {
 						class: "event",
 						children: W("refused.gone")
@@ -3640,7 +3643,7 @@ function _h({ chat: e, title: t }) {
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: !i && Y(cd, { model: n }),
+				before: !i && Y(ld, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),

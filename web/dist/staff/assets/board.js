@@ -1,6 +1,6 @@
-import { At as e, E as t, Nt as n, Qt as r, Tt as i, Yt as a, bn as o, d as s, fn as c, i as l, jn as u, kn as d, xn as f } from "./shared.js";
+import { $t as e, An as t, D as n, Et as r, Mn as i, Pt as a, Sn as o, Xt as s, d as c, i as l, jt as u, pn as d, xn as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = f({
+var p = o({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -194,7 +194,7 @@ var p = f({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => o(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => f(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -211,10 +211,10 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = s(o).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: l, nameOf: u }) {
+	let d = c(o).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = s([
+		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = c([
 			e.nick,
 			e.queue,
 			e.service,
@@ -251,7 +251,7 @@ var b = [
 	300,
 	600,
 	1800
-], x = new a("localStorage", "holdfast.watch."), S = u(x.get("limit") ?? 120), C = d(() => {
+], x = new s("localStorage", "holdfast.watch."), S = i(x.get("limit") ?? 120), C = t(() => {
 	let e = Number(l.value.limit);
 	return e > 0 ? e : S.value;
 });
@@ -264,13 +264,13 @@ function T(e) {
 		part: 0,
 		heat: ""
 	};
-	let n = Math.max(0, Math.floor((t.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((n.value - Date.parse(e)) / 1e3));
 	return {
-		seconds: n,
-		part: Math.min(1, n / C.value),
+		seconds: t,
+		part: Math.min(1, t / C.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(n, C.value)
+		}(t, C.value)
 	};
 }
 var E = 6e4;
@@ -290,74 +290,74 @@ function O(e, t, n) {
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
 var k = class {
-	constructor(e) {
-		r(this, "trend", u({})), r(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+	constructor(t) {
+		e(this, "trend", i({})), e(this, "store", void 0), this.store = t, this.trend.value = t.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: e, trend: r }) {
-	let { queues: a, agents: o, open: s, more: l } = e, u = a.reduce((e, t) => e + t.waiting, 0), d = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(d?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = a.map(({ queue: e }) => O(r, e, t.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return i("dl", {
+function A({ board: e, trend: t }) {
+	let { queues: i, agents: o, open: s, more: c } = e, l = i.reduce((e, t) => e + t.waiting, 0), u = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(u?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = i.map(({ queue: e }) => O(t, e, n.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return r("dl", {
 		class: "card tiles",
 		children: [
-			i(j, {
+			r(j, {
 				name: p("tile.line"),
-				value: String(u),
+				value: String(l),
 				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
 			}),
-			i(j, {
+			r(j, {
 				name: p("tile.longest"),
-				value: d ? c(f.seconds) : "–",
-				more: d ? p("tile.where", {
-					queue: n(d.queue),
-					time: c(C.value)
+				value: u ? d(f.seconds) : "–",
+				more: u ? p("tile.where", {
+					queue: a(u.queue),
+					time: d(C.value)
 				}) : p("tile.nobody"),
 				heat: f.heat
 			}),
-			i(j, {
+			r(j, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
-				heat: u > 0 && h.length === 0 ? "hot" : ""
+				heat: l > 0 && h.length === 0 ? "hot" : ""
 			}),
-			i(j, {
+			r(j, {
 				name: p("tile.open"),
-				value: String(s.length + l.open),
+				value: String(s.length + c.open),
 				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
-function j({ name: e, value: t, more: n, heat: r = "" }) {
-	return i("div", {
-		class: `tile ${r}`,
+function j({ name: e, value: t, more: n, heat: i = "" }) {
+	return r("div", {
+		class: `tile ${i}`,
 		children: [
-			i("dt", { children: e }),
-			i("dd", {
+			r("dt", { children: e }),
+			r("dd", {
 				class: "figure",
 				children: t
 			}),
-			i("dd", { children: n })
+			r("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function M(t, n) {
-	let r = e.value;
-	if (!n || !r) return t;
-	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+function M(e, t) {
+	let n = u.value;
+	if (!t || !n) return e;
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
 	return {
-		...t,
-		queues: t.queues.filter(({ queue: e }) => i.has(e)),
-		agents: t.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: t.waiting.filter(s),
-		open: t.open.filter(s),
-		today: t.today && {
-			...t.today,
-			queues: t.today.queues.filter(({ queue: e }) => i.has(e))
+		...e,
+		queues: e.queues.filter(({ queue: e }) => r.has(e)),
+		agents: e.agents.filter(({ agent: e }) => a.has(e)),
+		waiting: e.waiting.filter(o),
+		open: e.open.filter(o),
+		today: e.today && {
+			...e.today,
+			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
 		}
 	};
 }

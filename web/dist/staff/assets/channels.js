@@ -1,91 +1,91 @@
-import { $t as e, A as t, At as n, B as r, Bn as i, Ct as a, E as o, Fn as s, Ft as c, H as l, Hn as u, Ht as d, I as f, Kt as p, Mn as m, Nn as h, Ot as g, P as ee, Pn as _, R as te, S as ne, Sn as v, St as y, Tn as b, Tt as x, U as re, W as ie, Z as ae, b as oe, bn as se, ct as ce, gn as le, h as S, ht as ue, in as C, jt as de, k as w, kn as T, kt as et, mn as tt, nn as nt, pn as E, st as rt, un as it, ut as at, vn as ot, x as D, xn as st, z as ct, zn as O } from "./shared.js";
-import { A as k, D as A, E as lt, b as ut, d as dt, f as j, h as en, l as tn, o as nn, p as rn, s as an, u as M } from "./talk.js";
+import { A as e, An as t, At as n, B as r, Bn as i, C as a, Cn as o, Ct as s, D as c, En as l, Et as u, F as d, Fn as f, G as p, Gt as m, In as h, It as g, L as _, Ln as v, Mn as y, Mt as ee, Nn as te, Pn as ne, Q as re, Rn as ie, S as b, Sn as ae, U as x, Un as oe, Ut as S, V as C, Vn as w, W as se, Wt as ce, Z as le, _n as ue, an as T, ct as de, dn as et, dt as tt, en as nt, g as rt, gt as E, h as D, hn as it, j as O, jt as at, kt as k, lt as ot, m as st, mn as A, qt as j, rn as ct, wt as lt, x as M, xn as ut, yn as dt, z as en } from "./shared.js";
+import { A as N, D as P, E as tn, b as nn, d as rn, f as an, h as on, l as sn, o as cn, p as ln, s as un, u as dn } from "./talk.js";
 // src/channels/Badge.tsx
-var on = new Map([
-	["whatsapp", rt],
-	["twilio", ue],
-	["smpp", ue],
-	["telegram", ce],
-	["instagram", te]
+var er = new Map([
+	["whatsapp", de],
+	["twilio", E],
+	["smpp", E],
+	["telegram", ot],
+	["instagram", en]
 ]);
-function N({ channel: e, ...t }) {
-	let n = e ? on.get(g(e)?.kind) ?? f : a;
-	return x(n, { ...t });
+function tr({ channel: e, ...t }) {
+	let n = e ? er.get(k(e)?.kind) ?? _ : lt;
+	return u(n, { ...t });
 }
-function sn({ channel: e, bare: t }) {
+function nr({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = et(e);
-	return x("span", {
+	let r = n(e);
+	return u("span", {
 		class: "channel-badge",
-		title: n,
-		children: [!t && x(N, {
+		title: r,
+		children: [!t && u(tr, {
 			channel: e,
 			size: "small"
-		}), x("span", {
+		}), u("span", {
 			class: "cut",
 			dir: "auto",
-			children: n
+			children: r
 		})]
 	});
 }
 // src/channels/composer/fallback.ts
-var P = (e) => e.filter((e) => e?.trim()).join("\n");
-function F(e, t, n) {
+var F = (e) => e.filter((e) => e?.trim()).join("\n");
+function I(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return cn(t, n) ? null : {
+		case "time": return rr(t, n) ? null : {
 			kind: "menu",
-			text: P([k(e, t), un(t.items)])
+			text: F([N(e, t), ar(t.items)])
 		};
-		case "cards": return ln(t, n) ? null : {
+		case "cards": return ir(t, n) ? null : {
 			kind: "cards",
-			text: dn(k(e, t), t)
+			text: or(N(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : er(e, r);
-		case "media": return r.file || tr(r.url) && n.files.length > 0 ? null : er(e, r);
+		case "link": return n.link && r.url ? null : L(e, r);
+		case "media": return r.file || sr(r.url) && n.files.length > 0 ? null : L(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function cn({ type: e, items: t, multiple: n }, r) {
+function rr({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function ln({ items: e }, { cards: t }) {
+function ir({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function un(e, t = 1) {
-	return P(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function ar(e, t = 1) {
+	return F(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function dn(e, { items: t }) {
+function or(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, P([
+		return n += a.length, F([
 			e,
 			t,
 			r,
 			...o,
-			un(a, n - a.length)
+			ar(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function er(e, { title: t, text: n, url: r }) {
+function L(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: P([e, ...[
+		text: F([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var tr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
+var sr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), R = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -118,6 +118,14 @@ var tr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	"message.retracted": "Retracted",
 	"message.retract": "Retract",
 	"message.retractSure": "Retract this message?",
+	"message.redact": "Redact",
+	"redact.title": "Redact a message",
+	"redact.select": "Select the text to remove, or select nothing to remove all of it",
+	"redact.result": "Result",
+	"redact.selection": "Redact selection",
+	"redact.whole": "Redact whole message",
+	"redact.versions": "The message was edited. Its earlier versions are redacted completely.",
+	"redact.warning": "This cannot be undone. Copies that were already sent to other systems stay there.",
 	"message.reply": "Reply with a quote",
 	"message.reaction": "Reaction:",
 	"message.template": "Template: {name}",
@@ -187,52 +195,52 @@ var tr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, L = st(I, { de: () => se(() => import("./channels-de.js"), [], import.meta.url) });
+}, z = ae(R, { de: () => ut(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function nr(e, t) {
+function cr(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/sms.ts
-var rr = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, R = /[\f^{}\\[~\]|€]/, ir = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function ar(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !rr.test(e) && !R.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => R.test(e)).length);
+var lr = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, B = /[\f^{}\\[~\]|€]/, ur = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function dr(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !lr.test(e) && !B.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => B.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of ir(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of ur(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var z = (e) => e === "twilio" || e === "smpp";
+var V = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function or({ obstacle: e, onTemplate: t }) {
-	let n = e === "optedOut";
-	return x("div", {
+function ei({ obstacle: t, onTemplate: n }) {
+	let r = t === "optedOut";
+	return u("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			x(n ? y : l, {}),
-			x("p", { children: n ? L("closed.optedOut") : x(i, { children: [
-				x("b", { children: L(`closed.${e}`) }),
+			u(r ? s : x, {}),
+			u("p", { children: r ? z("closed.optedOut") : u(w, { children: [
+				u("b", { children: z(`closed.${t}`) }),
 				" ",
-				L(t ? "closed.useTemplate" : "closed.wait")
+				z(n ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!n && t && x(w, {
+			!r && n && u(e, {
 				small: !0,
-				onClick: t,
-				children: L("template.choose")
+				onClick: n,
+				children: z("template.choose")
 			})
 		]
 	});
 }
-function sr({ channel: e, text: t, content: n }) {
-	let { window: r, quota: i, kind: a, capabilities: s } = e, c = r?.closes_at, l = c && function(e, t) {
+function ti({ channel: e, text: t, content: n }) {
+	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, l = s && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -244,284 +252,401 @@ function sr({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(c, o.value);
-	return x("p", {
+	}(s, c.value);
+	return u("p", {
 		class: "channel-status",
 		children: [
-			c && l && x("span", {
+			s && l && u("span", {
 				class: l.unit === "minutes" ? "running-out" : "",
-				title: E(c),
-				children: L(`window.${l.unit}`, { count: l.count })
+				title: A(s),
+				children: z(`window.${l.unit}`, { count: l.count })
 			}),
-			i && x("span", {
+			i && u("span", {
 				class: i.left <= 1 ? "running-out" : "",
-				children: L("window.quota", i)
+				children: z("window.quota", i)
 			}),
-			z(a) && x(B, { text: (s && F(t, n, s)?.text) ?? t })
+			V(a) && u(H, { text: (o && I(t, n, o)?.text) ?? t })
 		]
 	});
 }
-function B({ text: e }) {
+function H({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = ar(e.trim());
-	return x(i, { children: [x("span", { children: L("sms.segments", { count: t }) }), n && x("span", { children: L("sms.ucs2", { character: v(function(e) {
+	let { segments: t, forcesUcs2: n } = dr(e.trim());
+	return u(w, { children: [u("span", { children: z("sms.segments", { count: t }) }), n && u("span", { children: z("sms.ucs2", { character: o(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(n)) }) })] });
 }
-function cr({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let a = e && F(t, n, e);
-	return x(i, { children: [a && x("figure", {
+function ni({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
+	let i = e && I(t, n, e);
+	return u(w, { children: [i && u("figure", {
 		class: "channel-preview",
-		children: [x("figcaption", { children: L(`fallback.${a.kind}`) }), x("p", {
+		children: [u("figcaption", { children: z(`fallback.${i.kind}`) }), u("p", {
 			dir: "auto",
 			tabIndex: 0,
-			children: a.text
+			children: i.text
 		})]
-	}), r && e?.files.length === 0 && x("p", {
+	}), r && e?.files.length === 0 && u("p", {
 		class: "channel-status",
-		children: L("fallback.file")
+		children: z("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var V = /\{\{\s*(\d+)\s*\}\}/g, lr = (e) => Math.max(0, ...Array.from(e.matchAll(V), ([, e]) => Number(e))), ur = (e, t) => e.replace(V, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), H = (e) => ({
+var U = /\{\{\s*(\d+)\s*\}\}/g, ri = (e) => Math.max(0, ...Array.from(e.matchAll(U), ([, e]) => Number(e))), ii = (e, t) => e.replace(U, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), W = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function U({ templates: e }) {
-	let n = b(""), r = b({}), a = e.find((e) => e.key === n.value) ?? e[0];
-	if (!a) return null;
-	let o = (e) => `${a.key} ${e}`, s = a.values.map((e, t) => r.value[o(t)] ?? e);
-	return x(i, { children: [
-		x(t, {
+function G({ templates: e }) {
+	let t = l(""), n = l({}), r = e.find((e) => e.key === t.value) ?? e[0];
+	if (!r) return null;
+	let i = (e) => `${r.key} ${e}`, a = r.values.map((e, t) => n.value[i(t)] ?? e);
+	return u(w, { children: [
+		u(O, {
 			name: "template",
-			label: L("template.open"),
-			value: a.key,
+			label: z("template.open"),
+			value: r.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${C(e.key)} (${tt(e.language.replace("_", "-"))})`
+				label: `${T(e.key)} (${it(e.language.replace("_", "-"))})`
 			})),
-			onChange: ({ currentTarget: e }) => n.value = e.value
+			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		s.map((e, n) => x(t, {
+		a.map((e, t) => u(O, {
 			name: "value",
-			label: L("template.value", { number: n + 1 }),
+			label: z("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => r.value = {
-				...r.value,
-				[o(n)]: e.value
+			onInput: ({ currentTarget: e }) => n.value = {
+				...n.value,
+				[i(t)]: e.value
 			}
-		}, o(n))),
-		x("figure", {
+		}, i(t))),
+		u("figure", {
 			class: "channel-preview",
-			children: [x("figcaption", { children: L("template.preview") }), x("p", {
+			children: [u("figcaption", { children: z("template.preview") }), u("p", {
 				dir: "auto",
-				children: ur(a.text, s)
+				children: ii(r.text, a)
 			})]
 		})
 	] });
 }
-function dr({ templates: e, onSend: t, onClose: n }) {
-	return x(A, {
-		title: L("template.title"),
-		action: L("template.send"),
+function ai({ templates: e, onSend: t, onClose: n }) {
+	return u(P, {
+		title: z("template.title"),
+		action: z("template.send"),
 		onSubmit: (e) => {
-			t(H(e)), n();
+			t(W(e)), n();
 		},
 		onClose: n,
-		children: x(U, { templates: e })
+		children: u(G, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var ei = [
+var oi = [
 	1,
 	7,
 	30,
 	90,
 	365
-], ti = 7;
-function ni({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let a = { session: e }, o = D(() => d("GET /v1/sessions/{session}/block", { path: a }), e, r), s = b(!1), { busy: c, error: l, run: u } = oe(), f = (e) => u(async () => {
+], si = 7;
+function ci({ session: t, name: n, isOnChannel: r, revision: i }) {
+	let a = { session: t }, s = b(() => S("GET /v1/sessions/{session}/block", { path: a }), t, i), c = l(!1), { busy: f, error: p, run: m } = M(), h = (e) => m(async () => {
 		let t = await e();
-		o.cancel(), o.data.value = t, s.value = !1;
-	}), m = (e) => () => {
-		l.value = "", s.value = e;
-	}, h = (e) => f(() => p("PUT /v1/sessions/{session}/block", {
+		s.cancel(), s.data.value = t, c.value = !1;
+	}), g = (e) => () => {
+		p.value = "", c.value = e;
+	}, _ = (e) => h(() => j("PUT /v1/sessions/{session}/block", {
 		path: a,
 		body: { for: `${e.get("days")}d` }
-	})), g = () => f(() => p("DELETE /v1/sessions/{session}/block", { path: a }));
-	if (!o.data.value) return null;
-	let { until: _ } = o.data.value;
-	return x(i, { children: [x("div", {
-		class: _ ? "block-control blocked" : "block-control",
-		children: [_ && x("span", {
+	})), v = () => h(() => j("DELETE /v1/sessions/{session}/block", { path: a }));
+	if (!s.data.value) return null;
+	let { until: y } = s.data.value;
+	return u(w, { children: [u("div", {
+		class: y ? "block-control blocked" : "block-control",
+		children: [y && u("span", {
 			class: "grow",
-			title: E(_),
-			children: L("block.until", { time: it(_) })
-		}), x(w, {
+			title: A(y),
+			children: z("block.until", { time: et(y) })
+		}), u(e, {
 			small: !0,
-			..._ ? {} : { icon: ee },
-			onClick: _ ? g : m(!0),
-			children: L(_ ? "block.lift" : "block.open")
+			...y ? {} : { icon: d },
+			onClick: y ? v : g(!0),
+			children: z(y ? "block.lift" : "block.open")
 		})]
-	}), s.value ? x(A, {
-		title: L("block.title", { name: v(t) }),
-		action: L("block.open"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: h,
-		onClose: m(!1),
-		children: [x("p", { children: L(n ? "block.channel" : "block.web") }), x(ri, {})]
-	}) : x(lt, { text: l.value })] });
+	}), c.value ? u(P, {
+		title: z("block.title", { name: o(n) }),
+		action: z("block.open"),
+		disabled: f.value,
+		error: p.value,
+		onSubmit: _,
+		onClose: g(!1),
+		children: [u("p", { children: z(r ? "block.channel" : "block.web") }), u(li, {})]
+	}) : u(tn, { text: p.value })] });
 }
-function ri() {
-	let e = b(String(ti));
-	return x(t, {
+function li() {
+	let e = l(String(si));
+	return u(O, {
 		name: "days",
-		label: L("block.for"),
+		label: z("block.for"),
 		value: e.value,
-		choices: ei.map((e) => ({
+		choices: oi.map((e) => ({
 			value: String(e),
-			label: L("block.days", { count: e })
+			label: z("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var W = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, G = (e = [], t) => e.filter((e) => e.can_start || W(e, t));
-function K(e, t) {
+var K = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, q = (e = [], t) => e.filter((e) => e.can_start || K(e, t));
+function ui(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return W(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return K(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var q = ({ kind: e }) => e === "whatsapp" || z(e), ii = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && K(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(q) ?? e[0];
+var J = ({ kind: e }) => e === "whatsapp" || V(e), di = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => J(e) && ui(e, t)) ?? e.find((e) => K(e, t)) ?? e.find(J) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function ai({ recipient: e, onOpen: t }) {
-	return !de() || G(n.value?.channels, e).length === 0 ? null : x(w, {
+function ea({ recipient: t, onOpen: n }) {
+	return !ee() || q(at.value?.channels, t).length === 0 ? null : u(e, {
 		small: !0,
-		icon: f,
-		onClick: () => t(e),
-		children: L("new.title")
+		icon: _,
+		onClick: () => n(t),
+		children: z("new.title")
 	});
 }
-function oi(e) {
-	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : ne(e);
+function ta(e) {
+	return e.code === "session_open" ? z("new.open") : e.code === "not_allowed" && e.field === "to" ? z("new.blocked") : a(e);
 }
-function si({ recipient: e, onStarted: r, onClose: i }) {
-	let { busy: a, error: o, run: c } = oe(oi), l = G(n.value?.channels, e), u = b(""), f = b({}), p = b(e.name === "Customer" ? "" : e.name), m = b(""), h = s({
+function na({ recipient: e, onStarted: t, onClose: r }) {
+	let { busy: i, error: a, run: o } = M(ta), s = q(at.value?.channels, e), c = l(""), d = l({}), f = l(e.name === "Customer" ? "" : e.name), p = l(""), m = h({
 		body: "",
 		key: ""
-	}), g = l.find((e) => e.channel === u.value) ?? ii(l, e);
-	return g ? x(A, {
-		title: L("new.title"),
-		action: L("new.send"),
-		disabled: a.value,
-		error: o.value,
+	}), g = s.find((e) => e.channel === c.value) ?? di(s, e);
+	return g ? u(P, {
+		title: z("new.title"),
+		action: z("new.send"),
+		disabled: i.value,
+		error: a.value,
 		onSubmit: async (e) => {
-			let t = e.has("template") ? H(e) : { text: m.value.trim() }, n = {
+			let n = e.has("template") ? W(e) : { text: p.value.trim() }, i = {
 				channel: g.channel,
 				to: String(e.get("to")),
-				nick: p.value.trim(),
-				...t
+				nick: f.value.trim(),
+				...n
 			};
-			h.current.body !== JSON.stringify(n) && (h.current = {
-				body: JSON.stringify(n),
-				key: nt()
-			}), await c(async () => {
-				let { session: e } = await d("POST /v1/sessions", {
-					header: { "Idempotency-Key": h.current.key },
-					body: n
+			m.current.body !== JSON.stringify(i) && (m.current = {
+				body: JSON.stringify(i),
+				key: ct()
+			}), await o(async () => {
+				let { session: e } = await S("POST /v1/sessions", {
+					header: { "Idempotency-Key": m.current.key },
+					body: i
 				});
-				i(), r(e);
+				r(), t(e);
 			});
 		},
-		onClose: i,
+		onClose: r,
 		children: [
-			x(t, {
-				label: L("new.channel"),
+			u(O, {
+				label: z("new.channel"),
 				value: g.channel,
-				choices: l.map((e) => ({
+				choices: s.map((e) => ({
 					value: e.channel,
-					label: et(e.channel)
+					label: n(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					u.value = e.value, o.value = "";
+					c.value = e.value, a.value = "";
 				}
 			}),
-			x(t, {
+			u(O, {
 				name: "to",
-				label: L(q(g) ? "new.phone" : "new.address"),
-				value: f.value[g.channel] ?? K(g, e),
+				label: z(J(g) ? "new.phone" : "new.address"),
+				value: d.value[g.channel] ?? ui(g, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => f.value = {
-					...f.value,
+				onInput: ({ currentTarget: e }) => d.value = {
+					...d.value,
 					[g.channel]: e.value
 				}
 			}),
-			x(t, {
-				label: L("new.name"),
-				hint: L("new.optional"),
-				value: p.value,
+			u(O, {
+				label: z("new.name"),
+				hint: z("new.optional"),
+				value: f.value,
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => p.value = e.value
+				onInput: ({ currentTarget: e }) => f.value = e.value
 			}),
-			x(li, {
+			u(ia, {
 				channel: g,
-				name: p.value.trim(),
-				text: m.value,
-				onText: (e) => m.value = e
+				name: f.value.trim(),
+				text: p.value,
+				onText: (e) => p.value = e
 			}, g.channel)
 		]
 	}) : null;
 }
-var ci = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
+var ra = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: lr(n.text) }, (n, r) => function(e, t) {
+	values: Array.from({ length: ri(n.text) }, (n, r) => function(e, t) {
 		let n = e.split(/\{\{\s*nick\s*\}\}/);
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function li({ channel: e, name: n, text: r, onText: a }) {
-	let o = e.templates.length > 0, s = b(o && e.has_window);
-	return x(i, { children: [o && x("fieldset", {
+function ia({ channel: e, name: t, text: n, onText: r }) {
+	let i = e.templates.length > 0, a = l(i && e.has_window);
+	return u(w, { children: [i && u("fieldset", {
 		class: "switch first-message",
-		children: [x("legend", {
+		children: [u("legend", {
 			class: "unseen",
-			children: L("new.kind")
-		}), [!0, !1].map((e) => x("label", { children: [x("input", {
+			children: z("new.kind")
+		}), [!0, !1].map((e) => u("label", { children: [u("input", {
 			type: "radio",
 			name: "kind",
-			checked: s.value === e,
-			onChange: () => s.value = e
-		}), L(e ? "template.open" : "new.text")] }, e))]
-	}), s.value ? x(U, { templates: ci(e, n) }) : x(i, { children: [x(t, {
-		label: L("new.message"),
+			checked: a.value === e,
+			onChange: () => a.value = e
+		}), z(e ? "template.open" : "new.text")] }, e))]
+	}), a.value ? u(G, { templates: ra(e, t) }) : u(w, { children: [u(O, {
+		label: z("new.message"),
 		lines: 4,
-		value: r,
+		value: n,
 		required: !0,
-		onInput: ({ currentTarget: e }) => a(e.value)
-	}), x("p", {
+		onInput: ({ currentTarget: e }) => r(e.value)
+	}), u("p", {
 		class: "channel-status",
-		children: [e.has_window && x("span", { children: L("new.needsWindow") }), z(e.kind) && x(B, { text: r })]
+		children: [e.has_window && u("span", { children: z("new.needsWindow") }), V(e.kind) && u(H, { text: n })]
 	})] })] });
 }
+// src/channels/redaction/ranges.ts
+function aa(e, { from: t, to: n }) {
+	if (t >= n) return [];
+	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
+	return [{
+		start: [...e.slice(0, t)].length - Number(r),
+		end: [...e.slice(0, n)].length
+	}];
+}
+function oa(e, t) {
+	if (!t?.text) return {
+		from: 0,
+		to: 0
+	};
+	let { before: n, text: r } = t, i = sa(n + r, r).length - 1, a = sa(e, r)[i];
+	return a === void 0 ? {
+		from: 0,
+		to: 0
+	} : {
+		from: a,
+		to: a + r.length
+	};
+}
+function sa(e, t) {
+	let n = [];
+	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
+	return n;
+}
+// src/channels/redaction/RedactDialog.tsx
+var ca = y(0);
+function la(e) {
+	let t = getSelection();
+	if (!t?.rangeCount) return null;
+	let n = t.getRangeAt(0), r = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(n.commonAncestorContainer));
+	if (!r) return null;
+	let i = new Range();
+	return i.setStart(r, 0), i.setEnd(n.startContainer, n.startOffset), {
+		before: i.toString(),
+		text: n.toString()
+	};
+}
+async function ua(e, t, n) {
+	for (let r of t) {
+		let i = r === t.at(-1) ? n : [], a = {
+			session: e.session,
+			seq: r
+		};
+		await S("POST /v1/sessions/{session}/messages/{seq}/redact", {
+			path: a,
+			body: i.length ? { ranges: i } : {}
+		}), e.showRedaction({
+			of: r,
+			ranges: i
+		}), ca.value += 1;
+	}
+}
+function da({ model: e, message: { versions: t, text: n, selected: r }, onClose: i }) {
+	let a = ie(), o = h(null), s = l(oa(n, r)), { busy: c, error: d, run: f } = M(), p = n.replaceAll("\r", " ");
+	v(() => {
+		o.current?.focus(), o.current?.setSelectionRange(s.peek().from, s.peek().to);
+	}, []);
+	let m = ({ currentTarget: e }) => {
+		s.value = {
+			from: e.selectionStart,
+			to: e.selectionEnd
+		};
+	}, g = aa(n, s.value);
+	return u(P, {
+		title: z("redact.title"),
+		action: z(g.length ? "redact.selection" : "redact.whole"),
+		disabled: c.value,
+		error: d.value,
+		onSubmit: () => void f(() => ua(e, t, g).then(i)),
+		onClose: i,
+		children: [
+			u("div", {
+				class: "labelled",
+				children: [u("label", {
+					class: "label",
+					for: a,
+					children: z("redact.select")
+				}), u("textarea", {
+					id: a,
+					ref: o,
+					class: "field",
+					rows: 4,
+					dir: "auto",
+					inputMode: "none",
+					spellcheck: !1,
+					"aria-readonly": "true",
+					value: p,
+					onBeforeInput: (e) => e.preventDefault(),
+					onInput: ({ currentTarget: e }) => e.value = p,
+					onSelect: m,
+					onKeyUp: m,
+					onClick: m
+				})]
+			}),
+			u("div", {
+				class: "labelled",
+				children: [u("span", {
+					class: "label",
+					children: z("redact.result")
+				}), u("p", {
+					class: "redacted-preview",
+					dir: "auto",
+					children: rt(n, g)
+				})]
+			}),
+			t.length > 1 && u("p", { children: z("redact.versions") }),
+			u("p", {
+				class: "soft",
+				children: z("redact.warning")
+			})
+		]
+	});
+}
 // src/channels/session.ts
-var J = ([e]) => e?.type === "created" && e.channel || "", Y = (e) => d("GET /v1/sessions/{session}/channel", { path: { session: e } }), ui = [
+var eo = ([e]) => e?.type === "created" && e.channel || "", Y = (e) => S("GET /v1/sessions/{session}/channel", { path: { session: e } }), to = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function di({ session: e, events: t, outbox: n }) {
-	let r = J(t.value), i = t.value.findLast((e) => S(e) !== null || ui.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return D(async () => r ? Y(e) : null, `${e} ${r}`, o).data.value;
+function no({ session: e, events: t, outbox: n }) {
+	let r = eo(t.value), i = t.value.findLast((e) => D(e) !== null || to.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return b(async () => r ? Y(e) : null, `${e} ${r}`, o).data.value;
 }
-var ea = (e) => m(() => T(() => nr(e, o.value)), [e]).value;
+var ro = (e) => te(() => t(() => cr(e, c.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function ta(e) {
+function io(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -531,7 +656,12 @@ function ta(e) {
 		e?.type === "message" ? t.set(o.of, {
 			...e,
 			text: o.text
-		}) : r(a(o.of), { caption: o.text }), r(a(o.of), { isEdited: !0 });
+		}) : r(a(o.of), { caption: o.text });
+		let i = [...n.get(a(o.of))?.edits ?? [], o.seq];
+		r(a(o.of), {
+			isEdited: !0,
+			edits: i
+		});
 	} else if (o.type === "message_deleted" && o.retracted) r(o.of, { isRetracted: !0 });
 	else if (o.type === "message_deleted") {
 		let e = a(o.of);
@@ -540,14 +670,14 @@ function ta(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: na(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: ao(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function na(e, { by: t, emoji: n }) {
+function ao(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
@@ -558,10 +688,10 @@ var X = [
 	"delivered",
 	"read"
 ], Z = (e, t) => e && X.indexOf(e) > X.indexOf(t) ? e : t;
-function ra(e) {
+function oo(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ia(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (so(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -569,15 +699,15 @@ function ra(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, aa(e, r)), r.type === "delivery_status" && oa(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, co(e, r)), r.type === "delivery_status" && lo(t, r);
 	}
 	return t;
 }
-function ia(e, t) {
+function so(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function aa(e, t) {
+function co(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
@@ -602,7 +732,7 @@ function aa(e, t) {
 		code: a
 	};
 }
-function oa(e, t) {
+function lo(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -611,10 +741,10 @@ function oa(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, sa(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, sa(n, r));
+		else if (e.set(n, uo(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, uo(n, r));
 	}
 }
-function sa(e, t) {
+function uo(e, t) {
 	let n = Z(e.reached, t);
 	return (e.status === "failed" ? !e.reached : X.some((t) => t === e.status)) ? {
 		...e,
@@ -628,334 +758,365 @@ function sa(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var ca = new WeakMap();
+var es = new WeakMap();
 function Q(e) {
-	let t = ca.get(e) ?? T(() => {
+	let n = es.get(e) ?? t(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...ta(t),
-			channel: J(t),
+			...io(t),
+			channel: eo(t),
 			service: n,
-			deliveries: ra(t)
+			deliveries: oo(t)
 		};
 	});
-	return ca.set(e, t), t;
+	return es.set(e, n), n;
 }
 // src/channels/timeline/describe.ts
-function la(e, t) {
+function ts(e, t) {
 	switch (e.type) {
-		case "message_deleted": return L("message.unsent");
-		case "attachment_pending": return e.name || L("file.unnamed");
-		case "opt_out_changed": return L(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "message_deleted": return z("message.unsent");
+		case "attachment_pending": return e.name || z("file.unnamed");
+		case "opt_out_changed": return z(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? L("event.emailed") : e.outcome === "failed" ? L("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? z("event.emailed") : e.outcome === "failed" ? z("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
 		case "delivery_target_added":
 		case "delivery_target_removed":
 		case "message_edited":
+		case "message_redacted":
 		case "reaction":
 		case "resend_requested":
 		case "superseded": return null;
 		default: e.type;
 	}
 }
-var ua = new Map([
+var ns = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
 function $(e, t) {
-	if (!("external" in e && e.external)) return nn(e, t);
-	let n = ua.get(g(Q(t).peek().channel)?.kind);
-	return n ? L("message.fromApp", { app: n }) : L("message.fromOtherApp");
+	if (!("external" in e && e.external)) return cn(e, t);
+	let n = ns.get(k(Q(t).peek().channel)?.kind);
+	return n ? z("message.fromApp", { app: n }) : z("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function da({ model: e, seq: t }) {
+function rs({ model: e, seq: t }) {
 	let { bySeq: n, amendments: r } = Q(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
-	return x("blockquote", {
+	return u("blockquote", {
 		class: "quote",
 		children: [
-			x("span", {
+			u("span", {
 				class: "unseen",
-				children: [L("quote.label"), " "]
+				children: [z("quote.label"), " "]
 			}),
-			o?.nick && x("b", { children: en(o) }),
-			x("span", {
+			o?.nick && u("b", { children: on(o) }),
+			u("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (S(a) ?? la(a, e))) ?? L("quote.missing")
+				children: (a && (D(a) ?? ts(a, e))) ?? z("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function eo({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in I ? t : "unavailable");
-	return x(i, { children: [x("p", {
+function is({ event: e, failure: t }) {
+	let n = t && (`file.failed.${t}` in R ? t : "unavailable");
+	return u(w, { children: [u("p", {
 		class: "row",
 		children: [
-			x(ae, { size: "large" }),
-			x("span", {
+			u(re, { size: "large" }),
+			u("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || L("file.unnamed")
+				children: e.name || z("file.unnamed")
 			}),
-			e.bytes !== void 0 && x("span", {
+			e.bytes !== void 0 && u("span", {
 				class: "soft",
-				children: ot(e.bytes)
+				children: dt(e.bytes)
 			})
 		]
-	}), x("p", {
+	}), u("p", {
 		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: L(n ? `file.failed.${n}` : "file.pending")
+		children: z(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
-function to({ model: e, seq: t, name: n }) {
-	let r = b(""), i = b(!1), a = s(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return O(() => void o(!1), [t]), i.value ? x("p", {
+function as({ model: e, seq: t, name: n }) {
+	let r = l(""), a = l(!1), o = h(null), s = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return i(() => void s(!1), [t]), a.value ? u("p", {
 		class: "small-text soft",
-		children: L("file.unplayable")
-	}) : r.value ? x("audio", {
+		children: z("file.unplayable")
+	}) : r.value ? u("audio", {
 		controls: !0,
 		preload: "metadata",
 		src: r.value,
 		"aria-label": n,
 		onError: ({ currentTarget: e }) => {
-			i.value = a.current !== null, a.current = {
+			a.value = o.current !== null, o.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, i.value || o(!0);
+			}, a.value || s(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
-			let t = a.current;
-			a.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
+			let t = o.current;
+			o.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
 		}
 	}) : null;
 }
 // src/channels/timeline/Status.tsx
-var no = {
-	sending: l,
-	retrying: l,
-	sent: ct,
-	delivered: r,
-	read: r,
-	skipped: re,
-	failed: y
+var os = {
+	sending: x,
+	retrying: x,
+	sent: r,
+	delivered: C,
+	read: C,
+	skipped: se,
+	failed: s
 };
-function ro({ delivery: e, lacksReceipts: t, onResend: n }) {
-	let { status: r, reached: a, reason: o, code: s, duplicated: c, fallback: l } = e, u = no[r], d = r === "sent" && t, f = r === "failed", p = o && `reason.${o}` in I ? L(`reason.${o}`) : "";
-	return x(i, { children: [
-		l && x("span", { children: L("status.fallback") }),
-		c && a && x("span", { children: [
-			x(ie, { size: "small" }),
+function ss({ delivery: t, lacksReceipts: n, onResend: r }) {
+	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l } = t, d = os[i], f = i === "sent" && n, m = i === "failed", h = o && `reason.${o}` in R ? z(`reason.${o}`) : "";
+	return u(w, { children: [
+		l && u("span", { children: z("status.fallback") }),
+		c && a && u("span", { children: [
+			u(p, { size: "small" }),
 			" ",
-			L("status.duplicated")
+			z("status.duplicated")
 		] }),
-		f && a && a !== "sent" && x("span", { children: L(`status.${a}`) }),
-		x("span", {
-			class: `delivery ${r}`,
-			title: d ? L("status.final") : s && L("status.code", { code: s }),
+		m && a && a !== "sent" && u("span", { children: z(`status.${a}`) }),
+		u("span", {
+			class: `delivery ${i}`,
+			title: f ? z("status.final") : s && z("status.code", { code: s }),
 			children: [
-				x(u, { size: "small" }),
+				u(d, { size: "small" }),
 				" ",
-				L(`status.${r}`),
-				p && `${r === "retrying" ? "." : ":"} ${p}`,
-				d && x("span", {
+				z(`status.${i}`),
+				h && `${i === "retrying" ? "." : ":"} ${h}`,
+				f && u("span", {
 					class: "unseen",
-					children: [". ", L("status.final")]
+					children: [". ", z("status.final")]
 				})
 			]
 		}),
-		f && n && x(w, {
+		m && r && u(e, {
 			small: !0,
-			onClick: n,
-			children: L("status.resend")
+			onClick: r,
+			children: z("status.resend")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var io = u({});
-function ao(e) {
-	let { row: t, model: n } = e, r = _(io), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i) return x(j, { ...e });
-	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Q(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
+var cs = oe({});
+function ls(t) {
+	let { row: n, model: r } = t, i = f(cs), a = n.kind === "line" && (n.event.type === "attachment_pending" || n.event.type === "message_deleted");
+	if (!("event" in n) || n.kind === "line" && !a) return u(an, { ...t });
+	let { event: o } = n, { amendments: s, deliveries: c, channel: l } = Q(r).value, d = o.type === "message_deleted", p = !d && s.get(o.seq) || {}, m = c.get(o.seq), h = r.party(o.by)?.role === "customer" && !("external" in o && o.external), g = n.kind === "file" ? n.event : p.file, _ = l !== "" && o.audience === "all", v = [
 		"entry",
-		f ? "inbound" : "outbound",
-		m && "on-channel",
-		u.isRetracted && "retracted"
+		h ? "inbound" : "outbound",
+		_ && "on-channel",
+		p.isRetracted && "retracted"
 	];
-	return x("div", {
-		class: h.filter(Boolean).join(" "),
-		"data-status": d?.status,
+	return u("div", {
+		class: v.filter(Boolean).join(" "),
+		"data-status": m?.status,
 		children: [
-			"reply_to" in a && a.reply_to !== void 0 && x(da, {
-				model: n,
-				seq: a.reply_to
+			"reply_to" in o && o.reply_to !== void 0 && u(rs, {
+				model: r,
+				seq: o.reply_to
 			}),
-			x("div", {
+			u("div", {
 				class: "entry-row",
 				children: [
-					p ? x(so, {
-						file: p,
-						model: n,
-						isGone: u.isGone === !0
-					}) : t.kind === "line" ? x(lo, {
-						event: a,
-						model: n,
-						amendment: u
-					}) : x(j, { ...e }),
-					r.onQuote && m && !l && x(w, {
+					g ? u(ds, {
+						file: g,
+						model: r,
+						isGone: p.isGone === !0
+					}) : n.kind === "line" ? u(tc, {
+						event: o,
+						model: r,
+						amendment: p
+					}) : u(an, { ...t }),
+					i.onQuote && _ && !d && u(e, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: at,
-						iconLabel: L("message.reply"),
-						onClick: () => r.onQuote?.(a.seq)
+						icon: tt,
+						iconLabel: z("message.reply"),
+						onClick: () => i.onQuote?.(o.seq)
 					}),
-					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && x(es, {
-						event: a,
-						model: n
+					i.canWrite && !l && !p.isRetracted && o.type === "message" && r.isMine(o.by) && u(ic, {
+						event: o,
+						model: r
+					}),
+					i.onRedact && u(rc, {
+						event: o,
+						amendment: p,
+						onRedact: i.onRedact
 					})
 				]
 			}),
-			u.caption && x(co, { text: u.caption }),
-			x("div", {
+			p.caption && u(ec, { text: p.caption }),
+			u("div", {
 				class: "entry-notes",
-				children: [x(uo, {
-					event: a,
-					amendment: u
-				}), d && x(ro, {
-					delivery: d,
-					lacksReceipts: r.lacksReceipts === !0,
-					onResend: r.canWrite ? () => oo(n, "resend", a.seq) : void 0
+				children: [u(nc, {
+					event: o,
+					amendment: p
+				}), m && u(ss, {
+					delivery: m,
+					lacksReceipts: i.lacksReceipts === !0,
+					onResend: i.canWrite ? () => us(r, "resend", o.seq) : void 0
 				})]
 			})
 		]
 	});
 }
-function oo(e, t, n) {
+function us(e, t, n) {
 	let r = e.thread.outbox.find(({ frame: e }) => e.op === t && e.seq === n);
 	r && r.state !== "refused" || (r && e.withdraw(r), e.thread.post({
 		op: t,
 		seq: n
 	}));
 }
-function so({ file: e, model: t, isGone: n }) {
-	return x(rn, {
+function ds({ file: e, model: t, isGone: n }) {
+	return u(ln, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
 		author: $(e, t),
-		whisper: M(e, t),
-		children: !n && e.mime.startsWith("audio/") && x(to, {
+		whisper: dn(e, t),
+		children: !n && e.mime.startsWith("audio/") && u(as, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function co({ text: e }) {
-	return x("div", {
+function ec({ text: e }) {
+	return u("div", {
 		class: "entry-row",
-		children: x("div", {
+		children: u("div", {
 			class: "message theirs customer",
-			children: x("div", {
+			children: u("div", {
 				class: "what",
-				children: x("p", {
+				children: u("p", {
 					class: "text",
 					dir: "auto",
-					children: x(ut, { text: e })
+					children: u(nn, { text: e })
 				})
 			})
 		})
 	});
 }
-function lo({ event: e, model: t, amendment: n }) {
-	return x("div", {
+function tc({ event: e, model: t, amendment: n }) {
+	return u("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [x("div", {
+		children: [u("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? x(i, { children: [x("p", {
+			children: e.type === "attachment_pending" ? u(w, { children: [u("p", {
 				class: "author",
 				children: $(e, t)
-			}), x(eo, {
+			}), u(is, {
 				event: e,
 				failure: n.failure
-			})] }) : x("p", {
+			})] }) : u("p", {
 				class: "text soft",
-				children: L("message.unsent")
+				children: z("message.unsent")
 			})
-		}), x("span", {
+		}), u("span", {
 			class: "at",
-			children: x("time", {
+			children: u("time", {
 				dateTime: e.at,
-				title: E(e.at),
-				children: le(e.at)
+				title: A(e.at),
+				children: ue(e.at)
 			})
 		})]
 	});
 }
-function uo({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return x(i, { children: [
-		[...t ?? []].map(([e, t]) => x("span", {
+function nc({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return u(w, { children: [
+		[...t ?? []].map(([e, t]) => u("span", {
 			class: "reaction",
-			children: [x("span", {
+			children: [u("span", {
 				class: "unseen",
-				children: [L("message.reaction"), " "]
+				children: [z("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && x("span", { children: L("message.edited") }),
-		r && x("span", { children: L("message.retracted") }),
-		e.type === "message" && e.template && x("span", { children: L("message.template", { name: C(e.template.key) }) })
+		n && u("span", { children: z("message.edited") }),
+		r && u("span", { children: z("message.retracted") }),
+		e.type === "message" && e.template && u("span", { children: z("message.template", { name: T(e.template.key) }) })
 	] });
 }
-function es({ event: t, model: n }) {
-	let r = b(!1), i = b(0), a = c(Q(n).peek().service)?.retract_within_s ?? 0, o = Date.parse(t.at) + a * 1e3, s = a > 0 && i.value !== o ? o - e.now() : 0;
-	return O(() => {
-		let e = s > 0 ? setTimeout(() => i.value = o, s) : void 0;
+function rc({ event: t, amendment: n, onRedact: r }) {
+	let i = t.type === "message" || t.type === "note" ? t : void 0, a = i?.text ?? n.caption;
+	if (!a) return null;
+	let o = [...i ? [i.seq] : [], ...n.edits ?? []];
+	return u(e, {
+		bare: !0,
+		small: !0,
+		class: "entry-action",
+		icon: le,
+		iconLabel: z("message.redact"),
+		onMouseDown: (e) => e.preventDefault(),
+		onClick: ({ currentTarget: e }) => r({
+			versions: o,
+			text: a,
+			selected: la(e.closest(".entry"))
+		})
+	});
+}
+function ic({ event: t, model: n }) {
+	let r = l(!1), a = l(0), o = g(Q(n).peek().service)?.retract_within_s ?? 0, s = Date.parse(t.at) + o * 1e3, c = o > 0 && a.value !== s ? s - nt.now() : 0;
+	return i(() => {
+		let e = c > 0 ? setTimeout(() => a.value = s, c) : void 0;
 		return () => clearTimeout(e);
-	}, [o]), s <= 0 ? null : x(w, {
+	}, [s]), c <= 0 ? null : u(e, {
 		bare: !r.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			r.value && oo(n, "retract", t.seq), r.value = !r.value;
+			r.value && us(n, "retract", t.seq), r.value = !r.value;
 		},
 		onBlur: () => r.value = !1,
-		children: L(r.value ? "message.retractSure" : "message.retract")
+		children: z(r.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function ts({ model: e, describe: t = an, canWrite: n, onQuote: r, ...i }) {
-	let { session: a } = e, { channel: o } = Q(e).value, s = m(() => T(() => Q(e).value.events), [e]), c = h((e, n) => {
-		let r = la(e, n);
-		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: l } = D(async () => o ? Y(a) : null, `${a} ${o}`), u = l.value?.capabilities != null && !l.value.receipts;
-	return x(io.Provider, {
+function ac({ model: e, describe: n = un, canWrite: r, onQuote: i, ...a }) {
+	let { session: o } = e, { channel: s } = Q(e).value, c = te(() => t(() => Q(e).value.events), [e]), d = ne((e, t) => {
+		let r = ts(e, t);
+		return r === void 0 ? n(e, t) : r;
+	}, [n]), { data: f } = b(async () => s ? Y(o) : null, `${o} ${s}`), p = f.value?.capabilities != null && !f.value.receipts, h = l(null), g = e instanceof st && ee() && (m.value || ce.value) ? (t) => h.value = {
+		model: e,
+		message: t
+	} : void 0;
+	return u(cs.Provider, {
 		value: {
-			canWrite: n,
-			onQuote: r,
-			lacksReceipts: u
+			canWrite: r,
+			onQuote: i,
+			lacksReceipts: p,
+			onRedact: g
 		},
-		children: x(dt, {
-			...i,
+		children: [u(rn, {
+			...a,
 			model: e,
-			events: s,
-			Row: ao,
-			describe: c,
+			events: c,
+			Row: ls,
+			describe: d,
 			author: $,
-			whisper: (e, t) => M(e.event, t),
-			original: tn
-		})
+			whisper: (e, t) => dn(e.event, t),
+			original: sn
+		}), h.value && u(da, {
+			...h.value,
+			onClose: () => h.value = null
+		})]
 	});
 }
-function ns({ frame: e }) {
-	return e.template ? L("message.template", { name: C(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
+function oc({ frame: e }) {
+	return e.template ? z("message.template", { name: T(e.template) }) : e.op === "resend" ? z("status.resend") : e.op === "retract" ? z("message.retract") : void 0;
 }
-export { F as _, Y as a, ai as c, ni as d, dr as f, L as g, cr as h, ta as i, si as l, sr as m, ns as n, ea as o, or as p, da as r, di as s, ts as t, G as u, sn as v, N as y };
+export { z as _, Y as a, tr as b, ca as c, q as d, ci as f, ni as g, ti as h, io as i, ea as l, ei as m, oc as n, ro as o, ai as p, rs as r, no as s, ac as t, na as u, I as v, nr as y };

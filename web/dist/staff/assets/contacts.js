@@ -1,108 +1,33 @@
-import { A as e, Bn as t, Dt as n, Et as r, Fn as i, Ht as a, It as o, J as s, Kt as c, Mn as l, O as u, Pt as d, Qt as f, Sn as p, St as m, Tn as h, Tt as g, U as _, Wt as v, Xt as y, Z as b, b as x, bn as S, et as C, f as ee, hn as w, k as T, lt as E, mn as D, nn as O, pn as te, q as ne, rt as re, sn as k, v as A, x as ie, xn as ae, xt as oe, y as j, yt as se, zn as M } from "./shared.js";
-import { D as N, E as P, O as F, b as I, k as ce, n as le, x as ue } from "./talk.js";
-import { v as de, y as et } from "./channels.js";
-// src/contacts/i18n.ts
-var L = ae({
-	unnamed: "Unnamed contact",
-	verified: "Verified",
-	unverified: "Unverified",
-	menu: "Contact actions",
-	save: "Save",
-	showMore: "Show more",
-	notRouted: "Contact details are hidden, because this conversation was not routed to you.",
-	summaryOnly: "You can see a contact's history and notes while you handle one of their conversations.",
-	"field.identity": "Login",
-	"field.channel": "Address",
-	"field.customer": "Customer no.",
-	"field.email": "Email",
-	"field.phone": "Phone",
-	"field.name": "Name",
-	"field.page": "Page",
-	"field.language": "Language",
-	"tags.title": "Contact tags",
-	"tags.add": "Tag contact",
-	"links.unverified": "The customer is unverified. Confirm their identity before you share account data.",
-	"history.title": "Contact history",
-	"history.open": "Open:",
-	"notes.title": "Contact notes",
-	"notes.add": "Add",
-	"notes.addLong": "Add contact note",
-	"notes.text": "Note about this contact",
-	"notes.delete": "Delete note",
-	"notes.confirm": "Delete permanently",
-	"edit.title": "Edit contact",
-	"edit.attributes": "Attributes",
-	"edit.attributeKey": "Attribute name",
-	"edit.attributeValue": "Attribute value",
-	"edit.attributeAdd": "Add attribute",
-	"edit.identifiers": "Identifiers",
-	"edit.identifierKey": "Identifier type",
-	"edit.identifierValue": "Identifier value",
-	"edit.identifierAdd": "Add identifier",
-	"edit.remove": "Remove {name}",
-	"find.label": "Name, email, phone or customer number",
-	"find.results": "Contacts",
-	"find.count": {
-		one: "{count} contact found",
-		other: "{count} contacts found"
-	},
-	"find.none": "No other contact matches. Enter a whole word, address or number.",
-	"link.title": "Link to another contact",
-	"link.hint": "Only this conversation moves. Linking marks the customer as verified, so confirm their identity first.",
-	"link.go": "Link",
-	"link.named": "Link the conversation with {name}",
-	"duplicates.title": "Possible duplicates",
-	"members.title": "Merged contacts",
-	"members.split": "Split",
-	"merge.find": "Merge with another contact",
-	"merge.next": "Continue",
-	"merge.title": "Merge contacts",
-	"merge.hint": "Identifiers, notes and history are combined. You can undo this with Split.",
-	"merge.survivor": "Contact to keep",
-	"merge.current": "This contact",
-	"merge.value": "{name}: value to keep",
-	"merge.go": "Merge"
-}, { de: () => S(() => import("./contacts-de.js"), [], import.meta.url) }), tt = [
-	"identity",
-	"channel",
-	"customer",
-	"email",
-	"phone",
-	"name",
-	"page",
-	"language"
-];
-function R(e) {
-	let t = e.replace(/^(customer|staff|system)\./, ""), n = tt.find((e) => e === t);
-	if (n) return L(`field.${n}`);
-	let r = t.replace(/[._-]+/g, " ").trim();
-	return r.charAt(0).toLocaleUpperCase() + r.slice(1);
-}
-var z = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? L("unnamed"), B = ({ names: e, identifiers: t }) => t.slice(+!e.length, 3).map(({ value: e }) => p(e)).join(", "), nt = (e, t = {}) => ({
+import { $t as e, A as t, Bn as n, Cn as r, Ct as i, Dt as a, En as o, Et as s, Ft as c, Gt as l, In as u, J as d, Lt as f, Mt as p, Nn as m, Ot as h, Q as g, S as _, St as v, Ut as y, Vn as b, W as x, Wt as S, Y as C, Zt as w, b as T, bt as E, cn as D, f as O, gn as k, hn as ee, it as te, j as ne, k as A, mn as re, qt as j, rn as M, tt as ie, u as ae, ut as oe, x as N, y as P } from "./shared.js";
+import { D as F, E as I, O as L, b as R, k as se, n as ce, x as le } from "./talk.js";
+import { i as z, n as B, r as V, t as H } from "./labels.js";
+import { b as ue, y as de } from "./channels.js";
+// src/contacts/profile.ts
+var et = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
 });
-function V(e, t, n) {
+function U(e, t, n) {
 	let r = e === "mail" ? "email" : e, i = t.replace("(0)", "").replace(/\D/g, "").replace(/^0+/, ""), a = t.trim().normalize("NFKC").toLowerCase();
 	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
 }
-var H = ({ record: e }) => e !== void 0 && e.ended === null;
-function rt(e, t = "") {
+var W = ({ record: e }) => e !== void 0 && e.ended === null;
+function tt(e, t = "") {
 	let n = e.filter(({ record: e }) => e?.session !== t);
-	return [...n.filter(H), ...n.filter((e) => !H(e))];
+	return [...n.filter(W), ...n.filter((e) => !W(e))];
 }
 // src/contacts/dialogs/EditDialog.tsx
-var U = [
+var G = [
 	"email",
 	"phone",
 	"customer"
-], it = ({ key: e, value: t }) => ({
+], nt = ({ key: e, value: t }) => ({
 	kind: e,
 	value: t.trim()
-}), W = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(it);
-function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
-	let r = new Map(Object.entries(t).filter(([e, t]) => !V(e, t, n))), i = new Map(Object.entries(e));
+}), K = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(nt);
+function rt({ attributes: e, conversation_attributes: t, identifiers: n }) {
+	let r = new Map(Object.entries(t).filter(([e, t]) => !U(e, t, n))), i = new Map(Object.entries(e));
 	return [...new Set([
 		"name",
 		...i.keys(),
@@ -114,12 +39,12 @@ function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function ot({ contact: e, profile: t, onClose: n }) {
-	let { current: r } = i(t), a = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function it({ contact: e, profile: t, onClose: n }) {
+	let { current: r } = u(t), i = r.identifiers.filter(({ kind: e }) => G.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), o = h(a), s = h(at(r)), { busy: c, error: l, run: u } = x(), d = async () => {
+	})), a = o(i), c = o(rt(r)), { busy: l, error: d, run: f } = N(), p = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -127,184 +52,184 @@ function ot({ contact: e, profile: t, onClose: n }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(r.attributes, s.value),
-			add_identifiers: W(o.value, a),
-			remove_identifiers: W(a, o.value)
+			}(r.attributes, c.value),
+			add_identifiers: K(a.value, i),
+			remove_identifiers: K(i, a.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && n();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await f(() => e.edit(t))) && n();
 	};
-	return g(N, {
-		title: L("edit.title"),
-		action: L("save"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: () => void d(),
+	return s(F, {
+		title: z("edit.title"),
+		action: z("save"),
+		disabled: l.value,
+		error: d.value,
+		onSubmit: () => void p(),
 		onClose: n,
-		children: [g(G, {
+		children: [s(q, {
 			kind: "attribute",
-			rows: s.value,
-			onChange: (e) => s.value = e
-		}), g(G, {
+			rows: c.value,
+			onChange: (e) => c.value = e
+		}), s(q, {
 			kind: "identifier",
-			rows: o.value,
-			onChange: (e) => o.value = e
+			rows: a.value,
+			onChange: (e) => a.value = e
 		})]
 	});
 }
-function G({ kind: e, rows: t, onChange: n }) {
-	let r = i(null), a = (e, r) => n(t.map((t, n) => n === e ? {
-		...t,
-		...r
-	} : t));
-	return g("fieldset", {
-		ref: r,
+function q({ kind: e, rows: n, onChange: r }) {
+	let i = u(null), a = (e, t) => r(n.map((n, r) => r === e ? {
+		...n,
+		...t
+	} : n));
+	return s("fieldset", {
+		ref: i,
 		class: "options",
 		children: [
-			g("legend", { children: L(`edit.${e}s`) }),
-			t.map((r, i) => g("div", {
+			s("legend", { children: z(`edit.${e}s`) }),
+			n.map((i, o) => s("div", {
 				class: "contact-row",
 				children: [
-					g(st, {
+					s(at, {
 						kind: e,
-						row: r,
-						onChange: (e) => a(i, { key: e })
+						row: i,
+						onChange: (e) => a(o, { key: e })
 					}),
-					g("input", {
+					s("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": r.isStored ? R(r.key) : L(`edit.${e}Value`),
-						value: r.value,
-						placeholder: r.inherited,
-						onInput: ({ currentTarget: e }) => a(i, { value: e.value })
+						"aria-label": i.isStored ? V(i.key) : z(`edit.${e}Value`),
+						value: i.value,
+						placeholder: i.inherited,
+						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
 					}),
-					g(T, {
+					s(t, {
 						bare: !0,
 						small: !0,
-						icon: _,
-						iconLabel: L("edit.remove", { name: r.value || R(r.key) }),
-						onClick: () => n(t.filter((e) => e !== r))
+						icon: x,
+						iconLabel: z("edit.remove", { name: i.value || V(i.key) }),
+						onClick: () => r(n.filter((e) => e !== i))
 					})
 				]
-			}, i)),
-			g(T, {
+			}, o)),
+			s(t, {
 				bare: !0,
 				small: !0,
-				icon: E,
+				icon: oe,
 				onClick: () => {
-					n([...t, {
-						key: e === "identifier" ? U[0] : "",
+					r([...n, {
+						key: e === "identifier" ? G[0] : "",
 						value: ""
-					}]), setTimeout(() => r.current?.querySelector(".contact-row:last-of-type .field")?.focus());
+					}]), setTimeout(() => i.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: L(`edit.${e}Add`)
+				children: z(`edit.${e}Add`)
 			})
 		]
 	});
 }
-function st({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return g("span", {
+function at({ kind: e, row: t, onChange: n }) {
+	if (t.isStored) return s("span", {
 		class: "cut soft",
-		children: R(t.key)
+		children: V(t.key)
 	});
 	let r = {
 		class: "field",
-		"aria-label": L(`edit.${e}Key`),
+		"aria-label": z(`edit.${e}Key`),
 		value: t.key
 	};
-	return e === "attribute" ? g("input", {
+	return e === "attribute" ? s("input", {
 		...r,
 		required: t.value !== "",
 		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : g("select", {
+	}) : s("select", {
 		...r,
 		onChange: ({ currentTarget: e }) => n(e.value),
-		children: U.map((e) => g("option", {
+		children: G.map((e) => s("option", {
 			value: e,
-			children: R(e)
+			children: V(e)
 		}, e))
 	});
 }
 // src/contacts/search.ts
-var ct = 250, lt = 2, K = {
+var ot = 250, st = 2, J = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
-function q(e) {
-	let t = e.trim(), n = h({
+function Y(e) {
+	let t = e.trim(), r = o({
 		q: "",
-		...K
+		...J
 	});
-	return M(() => {
-		if (t.length < lt) return;
-		let e = !0, r = setTimeout(async () => {
-			let r = await a("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+	return n(() => {
+		if (t.length < st) return;
+		let e = !0, n = setTimeout(async () => {
+			let n = await y("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: j(e)
+				error: T(e)
 			}));
-			e && (n.value = {
+			e && (r.value = {
 				q: t,
-				...r,
+				...n,
 				isDone: !0
 			});
-		}, ct);
+		}, ot);
 		return () => {
-			e = !1, clearTimeout(r);
+			e = !1, clearTimeout(n);
 		};
-	}, [t]), n.value.q === t ? n.value : K;
+	}, [t]), r.value.q === t ? r.value : J;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function ut({ title: t, hint: n, action: r, except: i, onSelect: a, onClose: o }) {
-	let s = h(""), c = h(""), { busy: l, error: u, run: d } = x(), f = q(s.value), p = f.contacts.filter(({ contact_id: e }) => e !== i), m = p.find(({ contact_id: e }) => e === c.value);
-	return g(N, {
-		title: t,
-		action: r,
-		disabled: !m || l.value,
-		error: u.value || f.error,
-		onSubmit: () => m && void d(() => a(m)),
-		onClose: o,
+function ct({ title: e, hint: t, action: n, except: r, onSelect: i, onClose: a }) {
+	let c = o(""), l = o(""), { busy: u, error: d, run: f } = N(), p = Y(c.value), m = p.contacts.filter(({ contact_id: e }) => e !== r), h = m.find(({ contact_id: e }) => e === l.value);
+	return s(F, {
+		title: e,
+		action: n,
+		disabled: !h || u.value,
+		error: d.value || p.error,
+		onSubmit: () => h && void f(() => i(h)),
+		onClose: a,
 		children: [
-			n && g("p", {
+			t && s("p", {
 				class: "soft",
-				children: n
+				children: t
 			}),
-			g(e, {
-				label: L("find.label"),
+			s(ne, {
+				label: z("find.label"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => s.value = e.value
+				onInput: ({ currentTarget: e }) => c.value = e.value
 			}),
-			g("fieldset", {
+			s("fieldset", {
 				class: "options",
-				hidden: p.length === 0,
-				children: [g("legend", {
+				hidden: m.length === 0,
+				children: [s("legend", {
 					class: "unseen",
-					children: L("find.results")
-				}), g("div", {
+					children: z("find.results")
+				}), s("div", {
 					class: "scrolls",
-					children: p.map((e) => g(F, {
+					children: m.map((e) => s(L, {
 						name: "contact",
 						value: e.contact_id,
-						checked: e === m,
-						detail: B(e),
-						onSelect: () => c.value = e.contact_id,
-						children: z(e)
+						checked: e === h,
+						detail: H(e),
+						onSelect: () => l.value = e.contact_id,
+						children: B(e)
 					}, e.contact_id))
 				})]
 			}),
-			g("p", {
+			s("p", {
 				class: "soft",
 				role: "status",
-				children: f.isDone && !f.error && L(p.length ? "find.count" : "find.none", { count: p.length })
+				children: p.isDone && !p.error && z(m.length ? "find.count" : "find.none", { count: m.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function dt({ contact: e, profile: t, other: n, onClose: r }) {
-	let i = h(!1), a = h(new Map()), { busy: o, error: s, run: c } = x(), [l, u] = i.value ? [n, t] : [t, n], d = function(e, t) {
+function lt({ contact: e, profile: t, other: n, onClose: r }) {
+	let i = o(!1), a = o(new Map()), { busy: c, error: l, run: u } = N(), [d, f] = i.value ? [n, t] : [t, n], p = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -316,37 +241,37 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 		key: e,
 		values: t,
 		kept: a.value.get(e) ?? t[+!!i.value]
-	})), f = async () => {
-		let t = Object.fromEntries(d.map(({ key: e, kept: t }) => [e, t]));
-		await c(() => e.merge(l.contact_id, u.contact_id, t)) && r();
+	})), m = async () => {
+		let t = Object.fromEntries(p.map(({ key: e, kept: t }) => [e, t]));
+		await u(() => e.merge(d.contact_id, f.contact_id, t)) && r();
 	};
-	return g(N, {
-		title: L("merge.title"),
-		action: L("merge.go"),
-		disabled: o.value,
-		error: s.value,
-		onSubmit: () => void f(),
+	return s(F, {
+		title: z("merge.title"),
+		action: z("merge.go"),
+		disabled: c.value,
+		error: l.value,
+		onSubmit: () => void m(),
 		onClose: r,
 		children: [
-			g("p", {
+			s("p", {
 				class: "soft",
-				children: L("merge.hint")
+				children: z("merge.hint")
 			}),
-			g("fieldset", {
+			s("fieldset", {
 				class: "options",
-				children: [g("legend", { children: L("merge.survivor") }), [t, n].map((e) => g(F, {
+				children: [s("legend", { children: z("merge.survivor") }), [t, n].map((e) => s(L, {
 					name: "survivor",
 					value: e.contact_id,
-					checked: e === l,
-					detail: B(e),
-					status: e === t && L("merge.current"),
+					checked: e === d,
+					detail: H(e),
+					status: e === t && z("merge.current"),
 					onSelect: () => i.value = e === n,
-					children: z(e)
+					children: B(e)
 				}, e.contact_id))]
 			}),
-			d.map(({ key: e, values: t, kept: n }) => g("fieldset", {
+			p.map(({ key: e, values: t, kept: n }) => s("fieldset", {
 				class: "options",
-				children: [g("legend", { children: L("merge.value", { name: R(e) }) }), t.map((t) => g(F, {
+				children: [s("legend", { children: z("merge.value", { name: V(e) }) }), t.map((t) => s(L, {
 					name: `value.${e}`,
 					value: t,
 					checked: t === n,
@@ -358,14 +283,14 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 	});
 }
 // src/contacts/model.ts
-var en = 25, tn = class {
-	constructor(e, t = "") {
-		f(this, "through", void 0), f(this, "profile", void 0), f(this, "history", void 0), f(this, "notes", void 0), f(this, "requestedId", void 0), this.requestedId = e, this.through = t;
-		let n = {
-			path: { contact: e },
-			query: { through: t }
+var ut = 25, dt = class {
+	constructor(t, n = "") {
+		e(this, "through", void 0), e(this, "profile", void 0), e(this, "history", void 0), e(this, "notes", void 0), e(this, "requestedId", void 0), this.requestedId = t, this.through = n;
+		let r = {
+			path: { contact: t },
+			query: { through: n }
 		};
-		this.profile = new A(() => a("GET /v1/contacts/{contact}", n)), this.history = new A(() => this.readHistory(e, "")), this.notes = new A(() => a("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new P(() => y("GET /v1/contacts/{contact}", r)), this.history = new P(() => this.readHistory(t, "")), this.notes = new P(() => y("GET /v1/contacts/{contact}/notes", r));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -396,11 +321,11 @@ var en = 25, tn = class {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await c("PATCH /v1/contacts/{contact}", {
+			await j("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: O(),
+					id: M(),
 					...e
 				}
 			});
@@ -413,20 +338,20 @@ var en = 25, tn = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof y && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof w && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await c("POST /v1/contacts/{contact}/notes", {
+		await j("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: O(),
+				id: M(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await c("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await j("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -439,20 +364,20 @@ var en = 25, tn = class {
 			...this.target(),
 			path: { contact: e }
 		};
-		await c("POST /v1/contacts/{contact}/merge", {
+		await j("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: O(),
+				id: M(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await c("POST /v1/contacts/{contact}/split", {
+		await j("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: O(),
+				id: M(),
 				member: e
 			}
 		}), await this.load();
@@ -467,528 +392,552 @@ var en = 25, tn = class {
 		let n = {
 			through: this.through,
 			cursor: t,
-			limit: en
+			limit: ut
 		};
-		return a("GET /v1/contacts/{contact}/history", {
+		return y("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
-function J(e, t = "", n = null) {
-	let r = l(() => new tn(e, t), [e, t]);
-	return M(() => (r.load(), () => r.cancel()), [r, n]), r;
+function X(e, t = "", r = null) {
+	let i = m(() => new dt(e, t), [e, t]);
+	return n(() => (i.load(), () => i.cancel()), [i, r]), i;
 }
-async function Y(e, t) {
-	await c("POST /v1/sessions/{session}/identify", {
+async function Z(e, t) {
+	await j("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: O(),
+			id: M(),
 			contact_id: t
 		}
 	});
 }
-// src/contacts/sections/Facts.tsx
-function X({ label: e, children: t }) {
-	return g("div", { children: [g("dt", { children: e }), g("dd", { children: t })] });
+// src/contacts/PrivacyMenu.tsx
+var en = [
+	"holds",
+	"export",
+	"erasure"
+];
+function Q({ of: e }) {
+	if (!S.value || !p()) return null;
+	let { href: n, target: r } = ae("", "admin");
+	return s(O, {
+		label: z("privacy.menu"),
+		icon: v,
+		worded: !0,
+		children: en.map((i) => s(t, {
+			bare: !0,
+			onClick: () => open(`${n}?${new URLSearchParams({
+				page: "privacy",
+				tab: i,
+				...e
+			})}`, r),
+			children: z(`privacy.${i}`)
+		}, i))
+	});
 }
-function Z({ name: e, value: t }) {
-	return g("div", { children: [g("dt", { children: R(e) }), g("dd", {
+// src/contacts/sections/Facts.tsx
+function $({ label: e, children: t }) {
+	return s("div", { children: [s("dt", { children: e }), s("dd", { children: t })] });
+}
+function tn({ name: e, value: t }) {
+	return s("div", { children: [s("dt", { children: V(e) }), s("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? D(t) : g(I, { text: t })
+		children: /(^|\.)language$/.test(e) ? ee(t) : s(R, { text: t })
 	})] });
 }
-function Q({ identifiers: e }) {
-	return g(t, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => g(X, {
-		label: R(e),
-		children: g("span", {
+function nn({ identifiers: e }) {
+	return s(b, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => s($, {
+		label: V(e),
+		children: s("span", {
 			class: "row",
-			children: [g("span", {
+			children: [s("span", {
 				class: "cut grow",
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), g(nn, { verified: r })]
+			}), s(rn, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
-function nn({ verified: e }) {
-	let t = L(e ? "verified" : "unverified");
-	return g("span", {
+function rn({ verified: e }) {
+	let t = z(e ? "verified" : "unverified");
+	return s("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? g(oe, {
+		children: e ? s(v, {
 			size: "small",
 			class: "proved"
-		}) : g(se, {
+		}) : s(E, {
 			size: "small",
 			class: "soft"
 		})
 	});
 }
 // src/contacts/sections/History.tsx
-var rn = 4;
-function an({ contact: e, session: t, selected: n, onOpen: r }) {
-	let i = h(!1), { busy: a, error: o, run: s } = x(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
-	if (u.length === 0 && !l) return null;
-	let d = i.value ? u : u.slice(0, rn);
-	return g("section", {
+var an = 4;
+function on({ contact: e, session: n, selected: r, onOpen: i }) {
+	let a = o(!1), { busy: c, error: l, run: u } = N(), { entries: d = [], cursor: f = null } = e.history.data.value ?? {}, p = tt(d, n);
+	if (p.length === 0 && !f) return null;
+	let m = a.value ? p : p.slice(0, an);
+	return s("section", {
 		class: "contact-section contact-history",
 		children: [
-			g("h2", { children: [L("history.title"), g("span", {
+			s("h2", { children: [z("history.title"), s("span", {
 				class: "small-text soft",
-				children: l ? `${u.length}+` : u.length
+				children: f ? `${p.length}+` : p.length
 			})] }),
-			g("ul", {
+			s("ul", {
 				class: "past",
-				children: d.map((e) => g("li", { children: [e.record && g(on, {
+				children: m.map((e) => s("li", { children: [e.record && s(sn, {
 					entry: e,
 					record: e.record,
-					selected: n,
-					onOpen: r
-				}), e.item && g(cn, {
+					selected: r,
+					onOpen: i
+				}), e.item && s(ln, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(d.length < u.length || l) && g(T, {
+			(m.length < p.length || f) && s(t, {
 				bare: !0,
 				small: !0,
-				disabled: a.value,
+				disabled: c.value,
 				onClick: () => {
-					d.length === u.length && s(() => e.loadOlder()), i.value = !0;
+					m.length === p.length && u(() => e.loadOlder()), a.value = !0;
 				},
-				children: L("showMore")
+				children: z("showMore")
 			}),
-			g(P, { text: o.value })
+			s(I, { text: l.value })
 		]
 	});
 }
-function on({ entry: e, record: t, selected: n, onOpen: i }) {
-	let { session: a, service: s, disposition: c, last_agent: l, channel: u } = t, f = [
-		o(s),
-		c && d(c),
-		l && r(l)
+function sn({ entry: e, record: t, selected: n, onOpen: r }) {
+	let { session: i, service: o, disposition: l, last_agent: u, channel: d } = t, p = [
+		f(o),
+		l && c(l),
+		u && a(u)
 	].filter(Boolean).join(", ");
-	return g("button", {
+	return s("button", {
 		type: "button",
-		"aria-current": n === a ? "true" : void 0,
-		title: f,
-		onClick: () => i(t),
+		"aria-current": n === i ? "true" : void 0,
+		title: p,
+		onClick: () => r(t),
 		children: [
-			g(et, {
-				channel: u,
+			s(ue, {
+				channel: d,
 				size: "small"
 			}),
-			g("span", {
+			s("span", {
 				class: "cut",
 				children: [
-					H(e) && g("b", { children: [L("history.open"), " "] }),
-					g(de, {
-						channel: u,
+					W(e) && s("b", { children: [z("history.open"), " "] }),
+					s(de, {
+						channel: d,
 						bare: !0
 					}),
 					" ",
-					f
+					p
 				]
 			}),
-			g($, { at: e.at })
+			s(un, { at: e.at })
 		]
 	});
 }
-var sn = new Map([["call", C], ["email", re]]);
-function cn({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
-	let o = h(!1), s = sn.get(n) ?? b;
-	return g(t, { children: [g("button", {
+var cn = new Map([["call", ie], ["email", te]]);
+function ln({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
+	let a = o(!1), c = cn.get(t) ?? g;
+	return s(b, { children: [s("button", {
 		type: "button",
-		"aria-expanded": o.value,
-		onClick: () => o.value = !o.value,
+		"aria-expanded": a.value,
+		onClick: () => a.value = !a.value,
 		children: [
-			g(s, { size: "small" }),
-			g("span", {
+			s(c, { size: "small" }),
+			s("span", {
 				class: "cut",
 				dir: "auto",
-				children: r
+				children: n
 			}),
-			g($, { at: e })
+			s(un, { at: e })
 		]
-	}), o.value && g("p", {
+	}), a.value && s("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: g(I, { text: [
-			`${R(n)}: ${r}`,
-			i,
-			a
+		children: s(R, { text: [
+			`${V(t)}: ${n}`,
+			r,
+			i
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var $ = ({ at: e }) => g("time", {
+var un = ({ at: e }) => s("time", {
 	dateTime: e,
-	title: te(e),
-	children: w(e)
+	title: re(e),
+	children: k(e)
 });
 // src/contacts/sections/Links.tsx
-function ln({ session: e, revision: t }) {
-	let { data: n } = ie(() => a("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return n.value?.links.length ? g("div", {
+function dn({ session: e, revision: t }) {
+	let { data: n } = _(() => y("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
+	return n.value?.links.length ? s("div", {
 		class: "contact-links",
-		children: [n.value.links.map(({ name: e, title: t, url: n }) => g("a", {
+		children: [n.value.links.map(({ name: e, title: t, url: n }) => s("a", {
 			class: "button low",
 			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [g(s, { size: "small" }), g("span", {
+			children: [s(C, { size: "small" }), s("span", {
 				class: "cut",
 				children: t
 			})]
-		}, e)), !n.value.verified && g("p", {
+		}, e)), !n.value.verified && s("p", {
 			class: "row small-text",
-			children: [g(m, { size: "small" }), L("links.unverified")]
+			children: [s(i, { size: "small" }), z("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
-var un = 2;
-function dn({ contact: e, readOnly: t }) {
-	let n = h(!1), r = h(!1), { busy: i, error: a, run: o } = x(), s = e.notes.data.value?.notes;
-	if (!s || t && s.length === 0) return null;
-	let c = r.value ? s : s.slice(0, un);
-	return g("section", {
+var er = 2;
+function tr({ contact: e, readOnly: n }) {
+	let r = o(!1), i = o(!1), { busy: a, error: c, run: l } = N(), u = e.notes.data.value?.notes;
+	if (!u || n && u.length === 0) return null;
+	let d = i.value ? u : u.slice(0, er);
+	return s("section", {
 		class: "contact-section contact-notes",
 		children: [
-			g("h2", { children: [L("notes.title"), !t && !n.value && g(T, {
+			s("h2", { children: [z("notes.title"), !n && !r.value && s(t, {
 				bare: !0,
 				small: !0,
-				icon: E,
-				"aria-label": L("notes.addLong"),
-				onClick: () => n.value = !0,
-				children: L("notes.add")
-			})] }),
-			n.value && g(tr, {
-				busy: i.value,
-				onSave: async (t) => {
-					(!t || await o(() => e.addNote(t))) && (n.value = !1);
-				},
-				onCancel: () => n.value = !1
-			}),
-			g(P, { text: a.value }),
-			c.map((n) => g(er, {
-				note: n,
-				onDelete: n.deletable && !t ? () => void o(() => e.deleteNote(n.note_id)) : null
-			}, n.note_id)),
-			c.length < s.length && g(T, {
-				bare: !0,
-				small: !0,
+				icon: oe,
+				"aria-label": z("notes.addLong"),
 				onClick: () => r.value = !0,
-				children: L("showMore")
+				children: z("notes.add")
+			})] }),
+			r.value && s(rr, {
+				busy: a.value,
+				onSave: async (t) => {
+					(!t || await l(() => e.addNote(t))) && (r.value = !1);
+				},
+				onCancel: () => r.value = !1
+			}),
+			s(I, { text: c.value }),
+			d.map((t) => s(nr, {
+				note: t,
+				onDelete: t.deletable && !n ? () => void l(() => e.deleteNote(t.note_id)) : null
+			}, t.note_id)),
+			d.length < u.length && s(t, {
+				bare: !0,
+				small: !0,
+				onClick: () => i.value = !0,
+				children: z("showMore")
 			})
 		]
 	});
 }
-function er({ note: { text: e, author: t, at: n }, onDelete: i }) {
-	let a = h(!1), o = t.startsWith("agent:") ? r(t.slice(6)) : t.replace(/^key:/, "");
-	return g("div", {
+function nr({ note: { text: e, author: n, at: r }, onDelete: i }) {
+	let c = o(!1), l = n.startsWith("agent:") ? a(n.slice(6)) : n.replace(/^key:/, "");
+	return s("div", {
 		class: "saved-note",
-		children: [g(ue, {
+		children: [s(le, {
 			text: e,
 			markdown: !0
-		}), g("div", {
+		}), s("div", {
 			class: "row",
-			children: [g("span", {
+			children: [s("span", {
 				class: "small-text soft grow",
 				children: [
-					o,
+					l,
 					", ",
-					w(n)
+					k(r)
 				]
-			}), i && g(T, {
+			}), i && s(t, {
 				small: !0,
-				...a.value ? {} : {
+				...c.value ? {} : {
 					bare: !0,
-					icon: _,
-					iconLabel: L("notes.delete")
+					icon: x,
+					iconLabel: z("notes.delete")
 				},
-				onClick: a.value ? i : () => a.value = !0,
-				onBlur: () => a.value = !1,
-				children: a.value && L("notes.confirm")
+				onClick: c.value ? i : () => c.value = !0,
+				onBlur: () => c.value = !1,
+				children: c.value && z("notes.confirm")
 			})]
 		})]
 	});
 }
-function tr({ busy: e, onSave: t, onCancel: n }) {
-	let r = i(null);
-	return M(() => r.current?.focus(), []), g("form", {
+function rr({ busy: e, onSave: r, onCancel: i }) {
+	let a = u(null);
+	return n(() => a.current?.focus(), []), s("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), t(r.current?.value.trim() ?? "");
+			e.preventDefault(), r(a.current?.value.trim() ?? "");
 		},
-		children: [g("textarea", {
-			ref: r,
+		children: [s("textarea", {
+			ref: a,
 			class: "field",
 			rows: 2,
 			dir: "auto",
-			"aria-label": L("notes.text")
-		}), g("div", {
+			"aria-label": z("notes.text")
+		}), s("div", {
 			class: "row",
-			children: [g(T, {
+			children: [s(t, {
 				type: "submit",
 				small: !0,
 				disabled: e,
-				children: L("save")
-			}), g(T, {
+				children: z("save")
+			}), s(t, {
 				bare: !0,
 				small: !0,
-				onClick: n,
-				children: k("form.cancel")
+				onClick: i,
+				children: D("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
-function nr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
-	return t.length === 0 ? null : g("section", {
+function ir({ title: e, contacts: n, action: r, onSelect: i, disabled: a }) {
+	return n.length === 0 ? null : s("section", {
 		class: "contact-section",
-		children: [g("h2", { children: e }), g("ul", {
+		children: [s("h2", { children: e }), s("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: t.map((e) => g("li", {
+			children: n.map((e) => s("li", {
 				class: "row",
-				children: [g("div", {
+				children: [s("div", {
 					class: "grow",
-					children: [g("p", {
+					children: [s("p", {
 						class: "cut",
 						dir: "auto",
-						children: z(e)
-					}), g("p", {
-						class: "cut small-text soft",
 						children: B(e)
+					}), s("p", {
+						class: "cut small-text soft",
+						children: H(e)
 					})]
-				}), r && g(T, {
+				}), i && s(t, {
 					small: !0,
-					disabled: i,
-					"aria-label": `${n}: ${z(e)}`,
-					onClick: () => r(e),
-					children: n
+					disabled: a,
+					"aria-label": `${r}: ${B(e)}`,
+					onClick: () => i(e),
+					children: r
 				})]
 			}, e.contact_id))
 		})]
 	});
 }
 // src/contacts/ContactPanel.tsx
-function rr({ contact: e, conversation: r, status: i, actions: a, readOnly: o = !1, selected: s, onOpen: c, children: l }) {
-	let d = h(null), { busy: f, error: p, run: m } = x(), { value: _ } = e.profile.data, { value: v } = e.profile.problem, y = _?.identifiers ?? [], b = _ ? nt(_, r?.attributes) : r?.attributes ?? {}, S = _?.attributes.name ?? r?.name ?? (_ ? z(_) : ""), C = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== S) && !V(e, t, y)), w = !_ && v?.code === "not_allowed" && v.details.field === "through", E = _ !== null && !o, D = (e) => () => d.value = e;
-	return g(t, { children: [
-		g("section", {
+function ar({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: c, onOpen: l, children: u }) {
+	let f = o(null), { busy: p, error: m, run: g } = N(), { value: _ } = e.profile.data, { value: v } = e.profile.problem, y = _?.identifiers ?? [], x = _ ? et(_, n?.attributes) : n?.attributes ?? {}, S = _?.attributes.name ?? n?.name ?? (_ ? B(_) : ""), C = Object.entries(x).filter(([e, t]) => (e !== "name" || t !== S) && !U(e, t, y)), w = !_ && v?.code === "not_allowed" && v.details.field === "through", E = _ !== null && !a, D = (e) => () => f.value = e;
+	return s(b, { children: [
+		s("section", {
 			class: "contact-section contact-profile",
 			"data-contact": _?.contact_id,
 			children: [
-				g("div", {
+				s("div", {
 					class: "row who",
 					children: [
-						g(u, {
+						s(A, {
 							name: S,
 							class: "big"
 						}),
-						g("div", {
+						s("div", {
 							class: "grow",
-							children: [g("h2", {
+							children: [s("h2", {
 								dir: "auto",
 								children: S
-							}), i]
+							}), r]
 						}),
-						E && g(ee, {
-							label: L("menu"),
-							icon: ne,
+						E && s(O, {
+							label: z("menu"),
+							icon: d,
 							children: [
-								g(T, {
+								s(t, {
 									bare: !0,
 									onClick: D("edit"),
-									children: L("edit.title")
+									children: z("edit.title")
 								}),
-								g(T, {
+								s(t, {
 									bare: !0,
 									onClick: D("find"),
-									children: L("merge.find")
+									children: z("merge.find")
 								}),
-								r && g(T, {
+								n && s(t, {
 									bare: !0,
 									onClick: D("link"),
-									children: L("link.title")
+									children: z("link.title")
 								})
 							]
 						})
 					]
 				}),
-				g("div", {
+				s("div", {
 					class: "contact-actions",
-					children: a
+					children: [i, _ && s(Q, { of: { contact: _.contact_id } })]
 				}),
-				g("dl", {
+				s("dl", {
 					class: "facts",
 					children: [
-						g(Q, { identifiers: y }),
-						C.map(([e, t]) => g(Z, {
+						s(nn, { identifiers: y }),
+						C.map(([e, t]) => s(tn, {
 							name: e,
 							value: t
 						}, e)),
-						l
+						u
 					]
 				}),
-				g(le, {
-					label: L("tags.title"),
-					addLabel: L("tags.add"),
+				s(ce, {
+					label: z("tags.title"),
+					addLabel: z("tags.add"),
 					tags: _?.tags ?? [],
-					available: n(r?.unit),
-					onChange: E ? (t) => void m(() => e.changeTags(t)) : void 0
+					available: h(n?.unit),
+					onChange: E ? (t) => void g(() => e.changeTags(t)) : void 0
 				}),
-				r && g(ln, {
-					session: r.session,
-					revision: r.revision
+				n && s(dn, {
+					session: n.session,
+					revision: n.revision
 				}),
-				w && !o && g("p", {
+				w && !a && s("p", {
 					class: "small-text soft",
-					children: L("notRouted")
+					children: z("notRouted")
 				}),
-				g(P, { text: p.value || (v && !o && !w ? j(v) : "") })
+				s(I, { text: m.value || (v && !a && !w ? T(v) : "") })
 			]
 		}),
-		g(nr, {
-			title: L("duplicates.title"),
+		s(ir, {
+			title: z("duplicates.title"),
 			contacts: _?.duplicates ?? [],
-			action: L("merge.go"),
-			onSelect: E ? (e) => d.value = { merge: e } : null
+			action: z("merge.go"),
+			onSelect: E ? (e) => f.value = { merge: e } : null
 		}),
-		g(nr, {
-			title: L("members.title"),
+		s(ir, {
+			title: z("members.title"),
 			contacts: _?.members ?? [],
-			action: L("members.split"),
-			disabled: f.value,
-			onSelect: E ? (t) => void m(() => e.split(t.contact_id)) : null
+			action: z("members.split"),
+			disabled: p.value,
+			onSelect: E ? (t) => void g(() => e.split(t.contact_id)) : null
 		}),
-		g(an, {
+		s(on, {
 			contact: e,
-			session: r?.session,
-			selected: s,
-			onOpen: c
+			session: n?.session,
+			selected: c,
+			onOpen: l
 		}),
-		g(dn, {
+		s(tr, {
 			contact: e,
-			readOnly: o
+			readOnly: a
 		}),
-		g(ir, {
+		s(or, {
 			contact: e,
-			conversation: r,
-			open: d.value,
-			onChange: (e) => d.value = e
+			conversation: n,
+			open: f.value,
+			onChange: (e) => f.value = e
 		})
 	] });
 }
-function ir({ contact: e, conversation: t, open: n, onChange: r }) {
+function or({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return g(ot, {
+	if (n === "edit") return s(it, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return g(dt, {
+	if (typeof n == "object") return s(lt, {
 		contact: e,
 		profile: i,
 		other: n.merge,
 		onClose: a
 	});
 	let o = async ({ contact_id: e }) => {
-		t && await Y(t.session, e), t?.onLinked?.(e), a();
-	}, s = n === "link";
-	return g(ut, {
-		title: L(s ? "link.title" : "merge.find"),
-		hint: s ? L("link.hint") : "",
-		action: L(s ? "link.go" : "merge.next"),
+		t && await Z(t.session, e), t?.onLinked?.(e), a();
+	}, c = n === "link";
+	return s(ct, {
+		title: z(c ? "link.title" : "merge.find"),
+		hint: c ? z("link.hint") : "",
+		action: z(c ? "link.go" : "merge.next"),
 		except: i.contact_id,
-		onSelect: s ? o : async (e) => r({ merge: e }),
+		onSelect: c ? o : async (e) => r({ merge: e }),
 		onClose: a
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function ar({ summary: e, conversation: t, actions: n, onOpen: r, onClose: i }) {
-	let { busy: a, error: o, run: s } = x(), c = async (t) => {
-		await s(() => Y(t, e.contact_id)) && i();
+function sr({ summary: e, conversation: n, actions: i, onOpen: a, onClose: o }) {
+	let { busy: c, error: u, run: d } = N(), f = async (t) => {
+		await d(() => Z(t, e.contact_id)) && o();
 	};
-	return g(ce, {
-		label: z(e),
+	return s(se, {
+		label: B(e),
 		class: "form-dialog contact-dialog",
-		onClose: i,
-		children: [v.value ? g(or, {
+		onClose: o,
+		children: [l.value ? s(cr, {
 			id: e.contact_id,
-			actions: n,
-			onOpen: r
-		}) : g(sr, {
+			actions: i,
+			onOpen: a
+		}) : s(lr, {
 			summary: e,
-			actions: n
-		}), g("div", {
+			actions: i
+		}), s("div", {
 			class: "contact-section",
-			children: [g(P, { text: o.value }), g("div", {
+			children: [s(I, { text: u.value }), s("div", {
 				class: "row actions",
-				children: [g(T, {
-					onClick: i,
-					children: k("form.close")
-				}), t && g(T, {
-					disabled: a.value,
-					onClick: () => void c(t.session),
-					children: g("span", {
+				children: [s(t, {
+					onClick: o,
+					children: D("form.close")
+				}), n && s(t, {
+					disabled: c.value,
+					onClick: () => void f(n.session),
+					children: s("span", {
 						class: "cut",
-						children: L("link.named", { name: p(t.name) })
+						children: z("link.named", { name: r(n.name) })
 					})
 				})]
 			})]
 		})]
 	});
 }
-function or({ id: e, actions: t, onOpen: n }) {
-	return g(rr, {
-		contact: J(e),
+function cr({ id: e, actions: t, onOpen: n }) {
+	return s(ar, {
+		contact: X(e),
 		actions: t,
 		onOpen: n
 	});
 }
-function sr({ summary: e, actions: t }) {
-	let n = z(e);
-	return g("section", {
+function lr({ summary: e, actions: t }) {
+	let n = B(e);
+	return s("section", {
 		class: "contact-section",
 		children: [
-			g("div", {
+			s("div", {
 				class: "row who",
-				children: [g(u, {
+				children: [s(A, {
 					name: n,
 					class: "big"
-				}), g("div", {
+				}), s("div", {
 					class: "grow",
-					children: [g("h2", {
+					children: [s("h2", {
 						dir: "auto",
 						children: n
-					}), g("p", {
+					}), s("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(p).join(", ")
+						children: e.names.slice(1).map(r).join(", ")
 					})]
 				})]
 			}),
-			g("div", {
+			s("div", {
 				class: "contact-actions",
 				children: t
 			}),
-			g("dl", {
+			s("dl", {
 				class: "facts",
-				children: g(Q, { identifiers: e.identifiers })
+				children: s(nn, { identifiers: e.identifiers })
 			}),
-			g("p", {
+			s("p", {
 				class: "small-text soft",
-				children: L("summaryOnly")
+				children: z("summaryOnly")
 			})
 		]
 	});
 }
-export { J as a, z as c, X as i, R as l, rr as n, q as o, Z as r, B as s, ar as t };
+export { Q as a, $ as i, ar as n, X as o, tn as r, Y as s, sr as t };

@@ -1,9 +1,10 @@
-import { $t as e, A as t, An as n, At as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, Ft as g, G as _, Gt as v, H as y, Ht as b, I as x, In as S, It as C, Kt as w, L as T, Lt as E, M as D, Mn as O, Mt as ee, N as te, Nn as ne, Nt as k, O as re, On as ie, Pt as A, Qt as j, S as M, Sn as N, St as ae, T as oe, Tn as P, Tt as F, U as I, Vn as se, Vt as ce, X as le, Xt as ue, Yt as de, Z as fe, _t as pe, a as me, at as he, b as ge, bn as _e, bt as et, c as tt, cn as nt, d as rt, dn as it, dt as at, f as ot, fn as L, ft as st, g as ct, gn as lt, gt as ut, h as dt, hn as ft, it as pt, j as mt, jn as R, jt as z, k as B, kn as V, l as ht, ln as gt, lt as _t, mt as en, nn as tn, nt as nn, o as rn, on as an, ot as on, p as sn, pt as cn, qt as ln, s as un, sn as dn, un as H, v as fn, vt as pn, w as mn, wn as hn, wt as gn, x as _n, xn as er, xt as tr, y as nr, yn as rr, yt as ir, z as ar, zn as U } from "./shared.js";
-import { _ as or, a as sr, c as cr, d as lr, f as ur, g as dr, h as fr, l as pr, m as mr, n as hr, o as gr, p as _r, r as ei, s as ti, t as ni, u as ri, v as W, y as ii } from "./channels.js";
-import { a as ai, c as oi, i as si, n as ci, o as li, r as ui, s as di, t as fi } from "./contacts.js";
-import { A as pi, C as mi, D as hi, O as gi, S as _i, T as ea, _ as ta, a as na, c as ra, g as ia, i as aa, j as oa, k as sa, m as ca, n as la, r as ua, s as da, t as fa, v as pa, w as ma, x as ha, y as ga } from "./talk.js";
+import { $t as e, A as t, An as n, B as r, Bn as i, C as a, Cn as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, Ft as m, Hn as h, Ht as g, I as _, In as v, It as y, Jt as b, K as x, Kt as S, L as C, Ln as ee, Lt as w, M as T, Mn as E, Mt as D, N as te, Nn as O, Nt as k, O as A, On as ne, Ot as re, P as ie, Pn as ae, Pt as j, Q as oe, R as se, Rt as ce, S as le, Sn as ue, St as de, T as fe, Tn as pe, Tt as me, U as M, Ut as N, Vn as P, Vt as he, W as F, Xt as ge, Z as _e, Zt as et, _ as tt, _n as nt, _t as rt, a as it, at, b as ot, bn as st, bt as ct, c as lt, cn as ut, d as dt, dn as I, en as L, f as ft, fn as pt, ft as mt, g as ht, gn as gt, h as _t, ht as en, j as R, jn as z, jt as B, k as tn, kn as nn, l as rn, ln as an, mt as on, o as sn, ot as cn, p as ln, pn as V, pt as un, qt as dn, rn as fn, rt as pn, s as mn, sn as hn, st as gn, un as _n, ut as er, vt as tr, w as nr, wt as rr, x as ir, xn as ar, xt as or, y as sr, yt as cr } from "./shared.js";
+import { _ as lr, a as ur, b as dr, d as fr, f as pr, g as mr, h as hr, l as gr, m as _r, n as ei, o as ti, p as ni, r as ri, s as ii, t as ai, u as oi, v as si, y as H } from "./channels.js";
+import { i as ci, n as li, o as ui, r as di, s as fi, t as pi } from "./contacts.js";
+import { n as mi, t as hi } from "./labels.js";
+import { A as gi, C as _i, D as ea, O as ta, S as na, T as ra, _ as ia, a as aa, c as oa, g as sa, i as ca, j as la, k as ua, m as da, n as fa, r as pa, s as ma, t as ha, v as ga, w as _a, x as eo, y as to } from "./talk.js";
 // src/desk/i18n.ts
-var G = er({
+var U = ue({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -250,7 +251,7 @@ var G = er({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => _e(() => import("./desk-de.js"), [], import.meta.url) }), K = (e) => e || G("customer.unknown"), q = {
+}, { de: () => ar(() => import("./desk-de.js"), [], import.meta.url) }), W = (e) => e || U("customer.unknown"), G = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -269,174 +270,174 @@ var G = er({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, _a = [
+}, no = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], eo = new de("localStorage", "holdfast.desk."), to = R(eo.get("keys") ?? {}), J = (e) => to.value[e] ?? q[e];
-function no(e, t) {
-	let n = Object.keys(q);
-	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
-	let { [e]: r, ...i } = to.value;
-	return to.value = t && t !== q[e] ? {
+], ro = new ge("localStorage", "holdfast.desk."), io = E(ro.get("keys") ?? {}), K = (e) => io.value[e] ?? G[e];
+function ao(e, t) {
+	let n = Object.keys(G);
+	if (t && n.some((n) => n !== e && K(n) === t)) return !1;
+	let { [e]: r, ...i } = io.value;
+	return io.value = t && t !== G[e] ? {
 		...i,
 		[e]: t
-	} : i, eo.set("keys", to.value), !0;
+	} : i, ro.set("keys", io.value), !0;
 }
-var ro = {
+var oo = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function io({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function so({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ro[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = oo[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function ao(e) {
-	let t = io(e);
+function co(e) {
+	let t = so(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(q).find((e) => J(e) === t);
+	let r = Object.keys(G).find((e) => K(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function oo({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return G("why.preferred");
-	let i = E(r);
+function lo({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return U("why.preferred");
+	let i = ce(r);
 	return [
-		t > 1 ? G("why.first", {
+		t > 1 ? U("why.first", {
 			count: t,
-			idle: L(n)
-		}) : G("why.only"),
-		i && G("why.skills", { skills: i }),
-		e > 1 && G("why.expanded", { tier: e })
+			idle: V(n)
+		}) : U("why.only"),
+		i && U("why.skills", { skills: i }),
+		e > 1 && U("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function Y({ mode: e, from: t, nick: n }, r) {
-	return e ? G(`offer.${e}`, { name: t ? N(p(t)) : G("offer.colleague") }) : G(r, { name: r === "title.offer" ? K(n) : N(K(n)) });
+function q({ mode: e, from: t, nick: n }, r) {
+	return e ? U(`offer.${e}`, { name: t ? o(u(t)) : U("offer.colleague") }) : U(r, { name: r === "title.offer" ? W(n) : o(W(n)) });
 }
-function so({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: l, afterwards: u, agents: f = [], deadline: m, heard: h, mode: g, reasons: _, channel: v } = e, y = e.note || e.summary || e.first, b = Date.parse(m), x = Math.max(0, Math.ceil((b - d.value) / 1e3)), S = K(i), w = [a && C(a), k(o)].filter((e, t, n) => e && n.indexOf(e) === t), T = f.map(p).join(", "), E = F("span", {
+function uo({ offer: e, rings: n, onAccept: r, onDecline: i }) {
+	let { nick: a, service: s, queue: l, since: d, afterwards: f, agents: m = [], deadline: h, heard: g, mode: _, reasons: v, channel: y } = e, b = e.note || e.summary || e.first, x = Date.parse(h), S = Math.max(0, Math.ceil((x - c.value) / 1e3)), C = W(a), ee = [s && w(s), j(l)].filter((e, t, n) => e && n.indexOf(e) === t), T = m.map(u).join(", "), E = p("span", {
 		class: "left",
-		children: [x, F("span", {
+		children: [S, p("span", {
 			class: "unseen",
-			children: [" ", G("offer.left")]
+			children: [" ", U("offer.left")]
 		})]
-	}), D = F("div", {
+	}), D = p("div", {
 		class: "tide",
-		style: { "--t": (b - d.value) / Math.max(1, b - h) }
+		style: { "--t": (x - c.value) / Math.max(1, x - g) }
 	});
-	return t ? F("li", {
-		class: `offer rings ${g || _ ? "explained" : ""}`,
+	return n ? p("li", {
+		class: `offer rings ${_ || v ? "explained" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			F("div", {
+			p("div", {
 				class: "row",
-				children: [F("div", {
+				children: [p("div", {
 					class: "grow",
-					children: [F("b", {
+					children: [p("b", {
 						dir: "auto",
-						children: S
-					}), F("p", {
+						children: C
+					}), p("p", {
 						class: "row small-text soft",
-						children: [v ? F(W, { channel: v }) : F(s, { size: "small" }), F("span", {
+						children: [y ? p(H, { channel: y }) : p(rr, { size: "small" }), p("span", {
 							class: "cut",
-							children: w.join(", ")
+							children: ee.join(", ")
 						})]
 					})]
 				}), E]
 			}),
-			g && F("b", { children: Y(e, "title.offer") }),
-			y && F("p", {
+			_ && p("b", { children: q(e, "title.offer") }),
+			b && p("p", {
 				class: "first",
 				dir: "auto",
-				title: y,
-				children: y
+				title: b,
+				children: b
 			}),
-			u && F("p", {
+			f && p("p", {
 				class: "small-text",
-				children: G("offer.afterwards")
+				children: U("offer.afterwards")
 			}),
-			!u && !g && (l || T) && F("p", {
+			!f && !_ && (d || T) && p("p", {
 				class: "small-text soft",
 				children: [
-					l && G("offer.waits", { time: L(c(l)) }),
+					d && U("offer.waits", { time: V(A(d)) }),
 					" ",
-					T && G("offer.before", { names: N(T) })
+					T && U("offer.before", { names: o(T) })
 				]
 			}),
-			_ && !g && F("p", {
+			v && !_ && p("p", {
 				class: "small-text soft why-me",
 				children: [
-					F("b", { children: G("why.title") }),
+					p("b", { children: U("why.title") }),
 					" ",
-					oo(_)
+					lo(v)
 				]
 			}),
-			F("div", {
+			p("div", {
 				class: "row",
-				children: [F(B, {
+				children: [p(t, {
 					primary: !0,
 					class: "grow",
-					onClick: n,
-					children: [
-						G("offer.accept"),
-						" ",
-						F("kbd", { children: J("accept") })
-					]
-				}), F(B, {
 					onClick: r,
-					children: G("offer.decline")
+					children: [
+						U("offer.accept"),
+						" ",
+						p("kbd", { children: K("accept") })
+					]
+				}), p(t, {
+					onClick: i,
+					children: U("offer.decline")
 				})]
 			}),
 			D
 		]
-	}) : F("li", {
+	}) : p("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			F("b", {
+			p("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [w.join(", "), y].filter(Boolean).join("\n"),
-				children: g ? `${G(`invite.${g}`)}: ${S}` : S
+				title: [ee.join(", "), b].filter(Boolean).join("\n"),
+				children: _ ? `${U(`invite.${_}`)}: ${C}` : C
 			}),
-			F(W, {
-				channel: v,
+			p(H, {
+				channel: y,
 				bare: !0
 			}),
 			E,
-			F(B, {
+			p(t, {
 				small: !0,
-				"aria-label": G("offer.acceptWhom", { name: S }),
-				onClick: n,
-				children: G("offer.accept")
+				"aria-label": U("offer.acceptWhom", { name: C }),
+				onClick: r,
+				children: U("offer.accept")
 			}),
-			F(B, {
+			p(t, {
 				bare: !0,
 				small: !0,
-				iconLabel: G("offer.declineWhom", { name: S }),
-				icon: I,
-				onClick: r
+				iconLabel: U("offer.declineWhom", { name: C }),
+				icon: F,
+				onClick: i
 			}),
 			D
 		]
 	});
 }
-function co(e, t, n) {
+function fo(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -466,7 +467,7 @@ function co(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var lo = {
+var po = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -496,13 +497,13 @@ var lo = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, uo = (e) => e.overdue !== null && X(e);
-function fo(e, t, n) {
+}, J = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, mo = (e) => e.overdue !== null && J(e);
+function ho(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...lo,
+				...po,
 				service: e,
 				channel: n,
 				unit: o,
@@ -513,22 +514,23 @@ function fo(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return _o(e, t.party, n);
-		case "left": return es(e, t, n);
+		case "joined": return rs(e, t.party, n);
+		case "left": return is(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: is(e.here, t.party, { away: t.type === "away" })
+			here: cs(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return ts(e, t);
-		case "notice": return rs(e, t);
-		case "attachment_pending": return ts(e, {
+		case "message": return as(e, t);
+		case "notice": return ss(e, t);
+		case "attachment_pending": return as(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return mo(e, t.of, t.text);
-		case "message_deleted": return mo(e, t.of, "");
+		case "message_edited": return _o(e, t.of, t.text, t.seq);
+		case "message_deleted": return _o(e, t.of, "");
+		case "message_redacted": return es(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -540,7 +542,7 @@ function fo(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: as(e.data, t.set, t.removed)
+			data: ls(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -554,7 +556,7 @@ function fo(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return ho(e, t, n);
+		case "assigned": return ts(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -576,9 +578,9 @@ function fo(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? po(r, t.at) : r;
+			return t.agent === n ? go(r, t.at) : r;
 		}
-		case "stopped": return po(e, t.at);
+		case "stopped": return go(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -588,24 +590,39 @@ function fo(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return go(e, t, n);
+		case "reply_deadline_missed": return ns(e, t, n);
 		default: return t.type, e;
 	}
 }
-var po = (e, t) => e.phase === "done" ? e : {
+var go = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, mo = (e, t, n) => e.last && e.last.seq === t ? {
+}, _o = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
-		text: n
+		text: n,
+		...r && { edit: r }
 	}
 } : e;
-function ho(e, t, n) {
+function es(e, { of: t, ranges: n }) {
+	let r = e.notes.map((e) => e.seq === t ? {
+		...e,
+		text: ht(e.text, n)
+	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
+	return {
+		...e,
+		notes: r,
+		last: a ? {
+			...i,
+			text: ht(i.text, n)
+		} : i
+	};
+}
+function ts(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -615,10 +632,10 @@ function ho(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function go(e, t, n) {
+function ns(e, t, n) {
 	let r = {
 		...e,
-		...co(e, t, n)
+		...fo(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -627,9 +644,9 @@ function go(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? po(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? go(r, t.at) : r;
 }
-function _o(e, t, n) {
+function rs(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -647,17 +664,17 @@ function _o(e, t, n) {
 		here: r
 	};
 }
-function es(e, { party: t, reason: n, at: r }, i) {
+function is(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? po(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? go(o, r) : o;
 }
-function ts(e, t) {
-	let n = ns(e, t);
+function as(e, t) {
+	let n = os(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -675,7 +692,7 @@ function ts(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function ns(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+function os(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
 	if (a !== void 0 && a !== "all") return e;
 	let s = e.here.get(n), c = {
 		...e,
@@ -696,37 +713,37 @@ function ns(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) 
 		overdue: null
 	} : e;
 }
-function rs(e, t) {
+function ss(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : mo(e, t.attachment, t.name);
-	if (t.kind === "file") return ts(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : _o(e, t.attachment, t.name);
+	if (t.kind === "file") return as(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return ct(t) ? {
+	if (t.kind !== "nick") return tt(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = is(e.here, n, { nick: r });
+	let { nick: r } = t, i = cs(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function is(e, t, n) {
+function cs(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function as(e, t = {}, n = []) {
+function ls(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -735,55 +752,55 @@ function as(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var os = R(document.hasFocus()), ss = () => {
-	os.value = document.hasFocus();
+var us = E(document.hasFocus()), ds = () => {
+	us.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, ss);
-document.addEventListener("visibilitychange", ss);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ds);
+document.addEventListener("visibilitychange", ds);
 // src/desk/alarm/bell.ts
-var cs = 3, ls = 120, us = [[659, 0], [880, .16]], ds = R(!1), Z = null;
-function fs() {
-	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
-	let { state: e } = Z;
-	Z.resume().then(() => {
-		ds.value = !1;
-	}), ds.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var fs = 3, ps = 120, ms = [[659, 0], [880, .16]], hs = E(!1), Y = null;
+function gs() {
+	if (!(Y ??= typeof AudioContext > "u" ? null : new AudioContext()) || Y.state === "running") return;
+	let { state: e } = Y;
+	Y.resume().then(() => {
+		hs.value = !1;
+	}), hs.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function ps(e, t, n) {
-	if (!Z) return null;
-	let r = Z.createOscillator(), i = Z.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
+function _s(e, t, n) {
+	if (!Y) return null;
+	let r = Y.createOscillator(), i = Y.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Y.destination), r.start(e), r.stop(e + .5), r;
 }
-function ms(e, t) {
-	fs();
-	let n = Z?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ls); i += cs) for (let [e, a] of us) r.push(ps(n + i + a, e, t));
+function ec(e, t) {
+	gs();
+	let n = Y?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), ps); i += fs) for (let [e, a] of ms) r.push(_s(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function hs(e) {
-	fs(), ps(Z?.currentTime ?? 0, 587, e / 2);
+function tc(e) {
+	gs(), _s(Y?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var gs = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${gn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, _s = {
-	calm: gs("#0b5f74", "#fff"),
-	unread: gs("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: gs("#d23a2b", "#fff")
+var nc = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${me}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, rc = {
+	calm: nc("#0b5f74", "#fff"),
+	unread: nc("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: nc("#d23a2b", "#fff")
 };
-function ec(e, t) {
+function ic(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== _s[e] && (n.href = _s[e]);
+	n && n.href !== rc[e] && (n.href = rc[e]);
 }
 // src/desk/alarm/tabs.ts
-var tc = class {
-	constructor(e) {
-		j(this, "isFirst", !navigator.locks), j(this, "id", tn()), j(this, "looked", new Set()), j(this, "channel", void 0), j(this, "ended", new AbortController());
-		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
-		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
-		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
-		window.addEventListener("pagehide", () => this.tell({ looked: !1 }), { signal: n }), this.tell({ asks: !0 }), navigator.locks?.request(t, { signal: n }, () => (this.isFirst = !0, new Promise((e) => n.addEventListener("abort", () => e())))).catch(() => {});
+var ac = class {
+	constructor(t) {
+		e(this, "isFirst", !navigator.locks), e(this, "id", fn()), e(this, "looked", new Set()), e(this, "channel", void 0), e(this, "ended", new AbortController());
+		let n = `holdfast.desk.${t}`, { signal: r } = this.ended;
+		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(n), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
+		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: r });
+		window.addEventListener("pagehide", () => this.tell({ looked: !1 }), { signal: r }), this.tell({ asks: !0 }), navigator.locks?.request(n, { signal: r }, () => (this.isFirst = !0, new Promise((e) => r.addEventListener("abort", () => e())))).catch(() => {});
 	}
 	get isLookedAt() {
 		return document.hasFocus() || this.looked.size > 0;
@@ -801,36 +818,36 @@ var tc = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, nc = 1e4, rc = new de("localStorage", "holdfast.desk."), Q = {
+}, oc = 1e4, sc = new ge("localStorage", "holdfast.desk."), X = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = R(rc.get("loudness") ?? "full");
-function ic() {
+}, Z = E(sc.get("loudness") ?? "full");
+function cc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function ac(e) {
-	let t = new tc(e.agent), r = new Map(), i = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, fs, { signal: i.signal });
+function lc(e) {
+	let t = new ac(e.agent), r = new Map(), i = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, gs, { signal: i.signal });
 	let a = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ms(r, Q[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? oc(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ec(r, X[Z.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? uc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, o = n(() => {
+	}, o = z(() => {
 		let t = e.offers.value;
 		for (let e of t) r.has(e.reservation) || r.set(e.reservation, a(e));
 		for (let [e, n] of r) t.some((t) => t.reservation === e) || (n(), r.delete(e));
-	}), s = V(() => [...e.conversations.value.values()].filter((t) => !os.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = n(() => {
+	}), s = n(() => [...e.conversations.value.values()].filter((t) => !us.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = z(() => {
 		let n = s.value;
-		n > c && e.isSettled && t.isFirst && Date.now() - l > nc && (l = Date.now(), hs(Q[$.peek()])), c = n;
-	}), d = V(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), f = d.peek(), p = n(() => {
-		d.value > f && e.isSettled && t.isFirst && hs(Q[$.peek()]), f = d.value;
-	}), m = n(() => {
+		n > c && e.isSettled && t.isFirst && Date.now() - l > oc && (l = Date.now(), tc(X[Z.peek()])), c = n;
+	}), d = n(() => [...e.conversations.value.values()].filter(({ facts: e }) => mo(e.value)).length), f = d.peek(), p = z(() => {
+		d.value > f && e.isSettled && t.isFirst && tc(X[Z.peek()]), f = d.value;
+	}), m = z(() => {
 		let [t] = e.offers.value;
-		if (t) return ec("rings", Y(t, "title.offer"));
+		if (t) return ic("rings", q(t, "title.offer"));
 		let n = s.value;
-		ec(n ? "unread" : "calm", n ? G("title.unread", { count: n }) : G("title.calm"));
+		ic(n ? "unread" : "calm", n ? U("title.unread", { count: n }) : U("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -843,10 +860,10 @@ function ac(e) {
 		i.abort(), t.stop();
 	};
 }
-function oc(e) {
+function uc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = Y(e, "notify.offer");
+	let i = q(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -858,13 +875,13 @@ function oc(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var sc = [
+var dc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function cc(e) {
+function fc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -872,193 +889,193 @@ function cc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? G(t[e]) : e;
+	return Object.hasOwn(t, e) ? U(t[e]) : e;
 }
-var lc = () => r.value?.reasons.length ? r.value.reasons : sc;
-function uc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? G("own.ready") : G("own.notReady")}${!i && n?.reason && !r ? `: ${cc(n.reason)}` : ""}`;
-	return F("header", { children: [
-		F("span", {
+var pc = () => B.value?.reasons.length ? B.value.reasons : dc;
+function mc({ desk: e, onCommands: n }) {
+	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? U("own.ready") : U("own.notReady")}${!a && r?.reason && !i ? `: ${fc(r.reason)}` : ""}`;
+	return p("header", { children: [
+		p("span", {
 			class: "own",
-			children: [F(B, {
+			children: [p(t, {
 				id: "ready",
 				small: !0,
-				"aria-pressed": i,
-				title: G(i ? "own.rest" : "own.go"),
+				"aria-pressed": a,
+				title: U(a ? "own.rest" : "own.go"),
 				onClick: () => {
-					ic(), e.go(i ? "not_ready" : "ready");
+					cc(), e.go(a ? "not_ready" : "ready");
 				},
-				children: [F("span", { class: `dot ${i && a ? "on" : ""}` }), F("span", {
+				children: [p("span", { class: `dot ${a && o ? "on" : ""}` }), p("span", {
 					class: "cut",
-					children: a || !n ? F("b", { children: o }) : G("own.unsure", { state: o })
+					children: o || !r ? p("b", { children: s }) : U("own.unsure", { state: s })
 				})]
-			}), F(ot, {
-				label: G("own.menu"),
-				icon: _,
-				children: [F(B, {
+			}), p(ft, {
+				label: U("own.menu"),
+				icon: x,
+				children: [p(t, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: G("own.ready")
-				}), lc().map((t) => F(B, {
+					children: U("own.ready")
+				}), pc().map((n) => p(t, {
 					bare: !0,
-					onClick: () => void e.go("not_ready", t),
+					onClick: () => void e.go("not_ready", n),
 					children: [
-						G("own.notReady"),
+						U("own.notReady"),
 						": ",
-						cc(t)
+						fc(n)
 					]
-				}, t))]
+				}, n))]
 			})]
 		}),
-		F("span", { class: "grow" }),
-		F(B, {
+		p("span", { class: "grow" }),
+		p(t, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: st,
-			onClick: t,
-			children: [F("span", {
+			icon: un,
+			onClick: n,
+			children: [p("span", {
 				class: "unseen",
-				children: G("commands.title")
-			}), F("kbd", { children: J("commands") })]
+				children: U("commands.title")
+			}), p("kbd", { children: K("commands") })]
 		})
 	] });
 }
-function dc({ desk: e }) {
-	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : F("div", {
+function hc({ desk: e }) {
+	let { state: n, reason: r } = e.own.value ?? {};
+	return n !== "not_ready" || r !== "no_answer" ? null : p("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [F("p", { children: G("own.noAnswer") }), F(B, {
+		children: [p("p", { children: U("own.noAnswer") }), p(t, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: G("own.go")
+			children: U("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var fc = "agent ", pc = "queue ", mc = "step ";
-function hc(e) {
-	let { value: t } = r;
+var gc = "agent ", _c = "queue ", el = "step ";
+function tl(e) {
+	let { value: t } = B;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: pc + e,
-		label: k(e),
-		group: G("transfer.queue")
-	})), i = t.agents.filter(({ agent: e }) => e !== v.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: fc + e,
+		value: _c + e,
+		label: j(e),
+		group: U("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== S.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: gc + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(k).join(", ")].filter(Boolean).join(" · "),
-		group: G("transfer.colleague")
-	})), a = (g(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: mc + e,
+		hint: [t && t !== e && e, n.map(j).join(", ")].filter(Boolean).join(" · "),
+		group: U("transfer.colleague")
+	})), i = (y(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: el + e,
 		label: t,
-		group: G("transfer.step")
+		group: U("transfer.step")
 	}));
 	return [
 		...n,
-		...a,
-		...i
+		...i,
+		...r
 	];
 }
-var gc = "transfer";
-function _c({ one: e }) {
-	let n = P(""), i = P(""), a = e.draft("transfer"), o = P(!0), s = hc(e.facts.value.service), c = s.some(({ value: e }) => e.startsWith(mc)), l = (t) => {
-		let r = new FormData(t), c = String(r.get("target") ?? "").trim(), l = na(s, c) ?? s.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (s.length && !l) {
-			let e = s.map(({ label: e }) => N(e)).slice(0, 8);
-			i.value = G("transfer.unknown", {
-				name: N(c),
+var nl = "transfer";
+function rl({ one: e }) {
+	let n = f(""), r = f(""), i = e.draft("transfer"), a = f(!0), s = tl(e.facts.value.service), c = s.some(({ value: e }) => e.startsWith(el)), l = (t) => {
+		let c = new FormData(t), l = String(c.get("target") ?? "").trim(), u = aa(s, l) ?? s.find(({ value: e }) => e.slice(6).toLowerCase() === l.toLowerCase());
+		if (s.length && !u) {
+			let e = s.map(({ label: e }) => o(e)).slice(0, 8);
+			r.value = U("transfer.unknown", {
+				name: o(l),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let u = function(e, t) {
-			return e.startsWith(mc) ? {
+		let d = function(e, t) {
+			return e.startsWith(el) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(fc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(l?.value ?? `${r.get("kind")} ${c}`, o.value);
-		e.forget("transfer"), a.value.trim() && e.model.thread.post({
+			} : e.startsWith(gc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(u?.value ?? `${c.get("kind")} ${l}`, a.value);
+		e.forget("transfer"), i.value.trim() && e.model.thread.post({
 			op: "note",
-			text: a.value.trim()
+			text: i.value.trim()
 		}), e.model.thread.post({
 			op: "transfer",
-			...u
-		}), a.value = "", n.value = "", i.value = "", t.closest("[popover]")?.hidePopover();
+			...d
+		}), i.value = "", n.value = "", r.value = "", t.closest("[popover]")?.hidePopover();
 	};
-	return F(ot, {
-		id: gc,
-		label: G("transfer.go"),
-		icon: pe,
+	return p(ft, {
+		id: nl,
+		label: U("transfer.go"),
+		icon: tr,
 		worded: !0,
 		form: !0,
-		children: F("form", {
+		children: p("form", {
 			class: "transfer",
 			onSubmit: (e) => {
 				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				!r.value && F(t, {
-					label: G("transfer.kind"),
+				!B.value && p(R, {
+					label: U("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: G("transfer.queue")
+						label: U("transfer.queue")
 					}, {
 						value: "agent",
-						label: G("transfer.colleague")
+						label: U("transfer.colleague")
 					}]
 				}),
-				F(ua, {
+				p(pa, {
 					name: "target",
-					label: G(c ? "transfer.toOrStep" : r.value ? "transfer.to" : "transfer.name"),
+					label: U(c ? "transfer.toOrStep" : B.value ? "transfer.to" : "transfer.name"),
 					choices: s,
 					text: n.value,
 					onText: (e) => {
-						n.value = e, i.value = "";
+						n.value = e, r.value = "";
 					},
-					trouble: i.value
+					trouble: r.value
 				}),
-				na(s, n.value)?.value.startsWith(mc) && F("label", {
+				aa(s, n.value)?.value.startsWith(el) && p("label", {
 					class: "row",
-					children: [F("input", {
+					children: [p("input", {
 						type: "checkbox",
-						checked: o.value,
-						onChange: ({ currentTarget: e }) => o.value = e.checked
-					}), G("transfer.return")]
+						checked: a.value,
+						onChange: ({ currentTarget: e }) => a.value = e.checked
+					}), U("transfer.return")]
 				}),
-				F(t, {
-					label: G("transfer.note"),
+				p(R, {
+					label: U("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: a.value,
-					onInput: ({ currentTarget: e }) => a.value = e.value
+					value: i.value,
+					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				F(B, {
+				p(t, {
 					type: "submit",
 					primary: !0,
-					children: G("transfer.go")
+					children: U("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var el = "finish";
-function tl({ one: e, hidden: n }) {
-	let { service: i, disposition: a } = e.facts.value, o = P(""), s = function(e) {
-		return (r.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var il = "finish";
+function al({ one: e, hidden: n }) {
+	let { service: i, disposition: a } = e.facts.value, s = f(""), c = function(e) {
+		return (B.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: A(e)
+			label: m(e)
 		}));
-	}(i), c = e.draft("result"), l = e.draft("finish"), u = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), d = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = na(s, n);
-		if (n && s.length && !r) {
-			let e = s.map(({ label: e }) => N(e)).slice(0, 8);
-			o.value = G("finish.unknown", {
-				name: N(n),
+	}(i), l = e.draft("result"), u = e.draft("finish"), d = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), h = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = aa(c, n);
+		if (n && c.length && !r) {
+			let e = c.map(({ label: e }) => o(e)).slice(0, 8);
+			s.value = U("finish.unknown", {
+				name: o(n),
 				names: e.join(", ")
 			});
 			return;
@@ -1071,41 +1088,41 @@ function tl({ one: e, hidden: n }) {
 			...a ? { note: a } : {}
 		});
 	};
-	return F("section", {
+	return p("section", {
 		hidden: n,
-		children: [F("h2", { children: G("finish.title") }), F("form", {
-			id: el,
+		children: [p("h2", { children: U("finish.title") }), p("form", {
+			id: il,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), d(e.currentTarget);
+				e.preventDefault(), h(e.currentTarget);
 			},
 			children: [
-				F(ua, {
+				p(pa, {
 					name: "disposition",
-					label: G("finish.result"),
-					choices: s,
-					text: c.value,
-					hint: a && A(a),
+					label: U("finish.result"),
+					choices: c,
+					text: l.value,
+					hint: a && m(a),
 					onText: (e) => {
-						c.value = e, o.value = "";
+						l.value = e, s.value = "";
 					},
-					trouble: o.value
+					trouble: s.value
 				}),
-				F(t, {
-					label: G("finish.note"),
+				p(R, {
+					label: U("finish.note"),
 					name: "note",
 					lines: 2,
-					value: l.value,
-					onInput: ({ currentTarget: e }) => l.value = e.value
+					value: u.value,
+					onInput: ({ currentTarget: e }) => u.value = e.value
 				}),
-				F(B, {
+				p(t, {
 					type: "submit",
-					icon: ar,
-					disabled: u,
+					icon: r,
+					disabled: d,
 					children: [
-						u ? rr("talk.sending") : G("finish.go"),
+						d ? st("talk.sending") : U("finish.go"),
 						" ",
-						F("kbd", { children: J("finish") })
+						p("kbd", { children: K("finish") })
 					]
 				})
 			]
@@ -1113,10 +1130,10 @@ function tl({ one: e, hidden: n }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function nl(e, { consult: t, mode: n, agent: r }) {
+function ol(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: G(`colleague.${e}Whom`, { name: p(r) }),
+		label: U(`colleague.${e}Whom`, { name: u(r) }),
 		run: t
 	});
 	return [
@@ -1135,224 +1152,224 @@ function nl(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function rl({ one: e, consult: t }) {
-	let n = [
+function sl({ one: e, consult: n }) {
+	let r = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return F("div", {
+	return p("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": p(t.agent),
-		children: nl(e, t).map(({ name: e, label: t, run: r }) => F(B, {
+		"aria-label": u(n.agent),
+		children: ol(e, n).map(({ name: e, label: n, run: i }) => p(t, {
 			small: !0,
-			title: t,
-			disabled: n,
-			onClick: r,
-			children: G(`colleague.${e}`)
+			title: n,
+			disabled: r,
+			onClick: i,
+			children: U(`colleague.${e}`)
 		}, e))
 	});
 }
-function il({ one: e, consult: { consult: t, mode: n, target: r } }) {
-	let i = ra(r);
-	return F("li", { children: [
-		F(re, { icon: y }),
-		F("span", {
+function cl({ one: e, consult: { consult: n, mode: r, target: i } }) {
+	let a = oa(i);
+	return p("li", { children: [
+		p(tn, { icon: M }),
+		p("span", {
 			class: "grow cut",
-			children: i
+			children: a
 		}),
-		F("span", {
+		p("span", {
 			class: "small-text soft",
-			children: G(`people.invited.${n}`)
+			children: U(`people.invited.${r}`)
 		}),
-		X(e.facts.value) && F(B, {
+		J(e.facts.value) && p(t, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("colleague.cancelWhom", { name: i }),
+			"aria-label": U("colleague.cancelWhom", { name: a }),
 			onClick: () => e.request({
 				op: "end_consult",
-				consult: t
+				consult: n
 			}),
-			children: G("notes.later")
+			children: U("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var al = 10;
-function ol(e) {
-	let t = r.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var ll = 10;
+function ul(e) {
+	let t = B.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function sl({ desk: e }) {
-	let t = ol(e);
-	return F(i, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = G("pull.title", { queue: k(n) });
-		return F("section", {
+function dl({ desk: e }) {
+	let t = ul(e);
+	return p(P, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = U("pull.title", { queue: j(n) });
+		return p("section", {
 			"aria-label": i,
-			children: [F("h2", { children: [
-				F("b", { children: i }),
+			children: [p("h2", { children: [
+				p("b", { children: i }),
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && F("span", { children: G("list.longest") })
-			] }), F("ul", { children: r.slice(0, al).map((t) => F(cl, {
+				r.length > 1 && p("span", { children: U("list.longest") })
+			] }), p("ul", { children: r.slice(0, ll).map((t) => p(fl, {
 				desk: e,
 				row: t
 			}, t.session)) })]
 		}, n);
 	}) });
 }
-function cl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
-	let o = K(n);
-	return F("li", {
+function fl({ desk: e, row: { session: n, nick: r, since: i, overdue: a, channel: o } }) {
+	let s = W(r);
+	return p("li", {
 		class: "takeable",
-		children: [F("div", {
-			class: `line brief ${i ? "hot" : ""}`,
+		children: [p("div", {
+			class: `line brief ${a ? "hot" : ""}`,
 			children: [
-				F(y, {}),
-				F("span", {
+				p(M, {}),
+				p("span", {
 					class: "name",
 					children: [
-						F("b", {
+						p("b", {
 							class: "cut",
 							dir: "auto",
-							children: o
+							children: s
 						}),
-						F(W, {
-							channel: a,
+						p(H, {
+							channel: o,
 							bare: !0
 						}),
-						i && F("span", {
+						a && p("span", {
 							class: "overdue",
-							children: G("line.overdue")
+							children: U("line.overdue")
 						})
 					]
 				}),
-				F("span", {
+				p("span", {
 					class: "time",
-					children: L(c(r))
+					children: V(A(i))
 				})
 			]
-		}), F(B, {
+		}), p(t, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("pull.takeWhom", { name: o }),
-			disabled: e.pulling.value.has(t),
-			onClick: () => void e.pull(t),
-			children: G("pull.take")
+			"aria-label": U("pull.takeWhom", { name: s }),
+			disabled: e.pulling.value.has(n),
+			onClick: () => void e.pull(n),
+			children: U("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var ll = ({ state: e }) => e === "signed_out";
-function ul(e, { unit: t, here: n }, r) {
+var pl = ({ state: e }) => e === "signed_out";
+function ml(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !ll(e)).map(dl),
+		...a.filter((e) => !pl(e)).map(hl),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: k(e),
-				hint: G("transfer.queue"),
+				label: j(e),
+				hint: U("transfer.queue"),
 				target: { queue: e },
-				status: G("invite.available", { count: n }),
+				status: U("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(ll).map(dl)
+		...a.filter(pl).map(hl)
 	];
 }
-function dl(e) {
+function hl(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [E(r), i.map(k).join(", ")].filter(Boolean).join(" · "),
+		hint: [ce(r), i.map(j).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: fl(e),
-		disabled: ll(e)
+		status: gl(e),
+		disabled: pl(e)
 	};
 }
-function fl({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? G("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${G(e === "ready" ? "own.ready" : "own.notReady")} · ${G("invite.load", {
+function gl({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? U("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${U(e === "ready" ? "own.ready" : "own.notReady")} · ${U("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function pl(e) {
-	return e.code === "not_signed_in" ? G("invite.notSignedIn") : e.code === "at_capacity" ? G("invite.atCapacity") : M(e);
+function _l(e) {
+	return e.code === "not_signed_in" ? U("invite.notSignedIn") : e.code === "at_capacity" ? U("invite.atCapacity") : a(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var ml = ["consult", "conference"], hl = 50, gl = 3e3;
-function _l({ one: e, onClose: n }) {
-	let i = P(""), a = P(""), o = P("consult"), s = e.draft("invite"), { busy: c, error: l, run: u } = ge(pl);
-	U(() => {
-		ee();
-		let e = setInterval(ee, gl);
+var eu = ["consult", "conference"], tu = 50, nu = 3e3;
+function ru({ one: e, onClose: t }) {
+	let n = f(""), r = f(""), a = f("consult"), s = e.draft("invite"), { busy: c, error: l, run: u } = ir(_l);
+	i(() => {
+		k();
+		let e = setInterval(k, nu);
 		return () => clearInterval(e);
 	}, []);
-	let d = e.facts.value, f = aa(ul(r.value, d, v.value?.agent ?? ""), i.value).slice(0, hl), p = f.filter(({ disabled: e }) => !e), m = p.find(({ value: e }) => e === a.value) ?? (i.value.trim() ? p[0] : void 0), h = async ({ target: t }) => {
+	let d = e.facts.value, m = ca(ml(B.value, d, S.value?.agent ?? ""), n.value).slice(0, tu), h = m.filter(({ disabled: e }) => !e), g = h.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? h[0] : void 0), _ = async ({ target: n }) => {
 		let r = {
-			id: tn(),
-			...t,
-			mode: o.value,
+			id: fn(),
+			...n,
+			mode: a.value,
 			...s.value.trim() ? { note: s.value.trim() } : {}
 		};
-		await u(() => w("POST /v1/sessions/{session}/consults", {
+		await u(() => dn("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
-		})) && (s.value = "", n());
+		})) && (s.value = "", t());
 	};
-	return F(hi, {
-		title: G("invite.long"),
-		action: G("invite.go"),
-		disabled: !m || c.value,
+	return p(ea, {
+		title: U("invite.long"),
+		action: U("invite.go"),
+		disabled: !g || c.value,
 		error: l.value,
-		onSubmit: () => m && void h(m),
-		onClose: n,
+		onSubmit: () => g && void _(g),
+		onClose: t,
 		children: [
-			F(t, {
-				label: G("invite.find"),
+			p(R, {
+				label: U("invite.find"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => i.value = e.value
+				onInput: ({ currentTarget: e }) => n.value = e.value
 			}),
-			F("fieldset", {
+			p("fieldset", {
 				class: "options",
-				children: [F("legend", {
+				children: [p("legend", {
 					class: "unseen",
-					children: G("invite.whom")
-				}), F("div", {
+					children: U("invite.whom")
+				}), p("div", {
 					class: "scrolls",
-					children: [f.map((e) => F(gi, {
+					children: [m.map((e) => p(ta, {
 						name: "invitee",
 						value: e.value,
-						checked: e === m,
+						checked: e === g,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
-						onSelect: () => a.value = e.value,
+						onSelect: () => r.value = e.value,
 						children: e.label
-					}, e.value)), f.length === 0 && F("p", {
+					}, e.value)), m.length === 0 && p("p", {
 						class: "soft",
-						children: dn("choose.none")
+						children: ut("choose.none")
 					})]
 				})]
 			}),
-			F("fieldset", {
+			p("fieldset", {
 				class: "options",
-				children: [F("legend", { children: G("invite.mode") }), ml.map((e) => F(gi, {
+				children: [p("legend", { children: U("invite.mode") }), eu.map((e) => p(ta, {
 					name: "mode",
 					value: e,
-					checked: o.value === e,
-					detail: G(`invite.${e}Hint`, { name: N(K(d.nick)) }),
-					onSelect: () => o.value = e,
-					children: G(`invite.${e}`)
+					checked: a.value === e,
+					detail: U(`invite.${e}Hint`, { name: o(W(d.nick)) }),
+					onSelect: () => a.value = e,
+					children: U(`invite.${e}`)
 				}, e))]
 			}),
-			F(t, {
-				label: G("invite.note"),
+			p(R, {
+				label: U("invite.note"),
 				lines: 2,
 				value: s.value,
 				onInput: ({ currentTarget: e }) => s.value = e.value
@@ -1361,11 +1378,11 @@ function _l({ one: e, onClose: n }) {
 	});
 }
 // src/desk/parking/presets.ts
-var eu = 36e5, tu = 8, nu = 720 * eu;
-function ru(e) {
-	let t = new Date(e + 2 * eu - 1).setMinutes(0, 0, 0), n = (t) => {
+var iu = 36e5, au = 8, ou = 720 * iu;
+function su(e) {
+	let t = new Date(e + 2 * iu - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(tu, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(au, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -1373,101 +1390,101 @@ function ru(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var iu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var cu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function au({ one: e }) {
-	let t = e.isPending("park");
-	return F("section", {
+function lu({ one: e }) {
+	let n = e.isPending("park");
+	return p("section", {
 		class: "park",
-		"aria-label": G("park.go"),
-		children: [F("p", {
+		"aria-label": U("park.go"),
+		children: [p("p", {
 			class: "small-text soft",
-			children: G("park.hint")
-		}), F("div", {
+			children: U("park.hint")
+		}), p("div", {
 			class: "row",
-			children: [ru(d.value).slice(0, 2).map((n, r) => F(B, {
+			children: [su(c.value).slice(0, 2).map((r, i) => p(t, {
 				small: !0,
 				class: "grow",
-				disabled: t,
-				"aria-label": G("park.until", { due: H(n, d.value) }),
-				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: H(n, d.value)
-			}, r)), F(B, {
+				disabled: n,
+				"aria-label": U("park.until", { due: I(r, c.value) }),
+				onClick: () => e.park({ due: new Date(r).toISOString() }),
+				children: I(r, c.value)
+			}, i)), p(t, {
 				small: !0,
-				icon: T,
-				iconLabel: G("park.options"),
+				icon: se,
+				iconLabel: U("park.options"),
 				onClick: () => e.dialog.value = "park"
 			})]
 		})]
 	});
 }
-function ou({ one: n, onClose: r }) {
-	let i = O(() => e.now(), []), o = (g(n.facts.peek().service)?.park_for_s ?? 0) * 1e3, s = P(iu(i + o)), c = n.draft("park"), l = ce.value.map(({ workbin: e }) => ({
+function uu({ one: e, onClose: n }) {
+	let r = O(() => L.now(), []), i = (y(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, a = f(cu(r + i)), o = e.draft("park"), s = g.value.map(({ workbin: e }) => ({
 		value: e,
-		label: a(e)
+		label: he(e)
 	}));
-	return F(hi, {
-		title: G("park.long"),
-		action: G("park.go"),
-		onSubmit: (e) => {
-			let [t, i] = [String(e.get("workbin") ?? ""), c.value.trim()];
-			n.park({
-				due: new Date(s.value).toISOString(),
-				on_due: e.get("on_due"),
-				...t ? { workbin: t } : {},
+	return p(ea, {
+		title: U("park.long"),
+		action: U("park.go"),
+		onSubmit: (t) => {
+			let [r, i] = [String(t.get("workbin") ?? ""), o.value.trim()];
+			e.park({
+				due: new Date(a.value).toISOString(),
+				on_due: t.get("on_due"),
+				...r ? { workbin: r } : {},
 				...i ? { note: i } : {}
-			}), r();
+			}), n();
 		},
-		onClose: r,
+		onClose: n,
 		children: [
-			F(t, {
-				label: G("park.due"),
+			p(R, {
+				label: U("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: iu(i + 6e4),
-				max: iu(i + nu),
-				value: s.value,
-				onInput: ({ currentTarget: e }) => s.value = e.value
+				min: cu(r + 6e4),
+				max: cu(r + ou),
+				value: a.value,
+				onInput: ({ currentTarget: e }) => a.value = e.value
 			}),
-			F("div", {
+			p("div", {
 				class: "row presets",
-				children: ru(i).map((e, t) => F(B, {
+				children: su(r).map((e, n) => p(t, {
 					small: !0,
-					onClick: () => s.value = iu(e),
-					children: H(e, i)
-				}, t))
+					onClick: () => a.value = cu(e),
+					children: I(e, r)
+				}, n))
 			}),
-			l.length > 0 && F(t, {
-				label: G("park.workbin"),
+			s.length > 0 && p(R, {
+				label: U("park.workbin"),
 				name: "workbin",
-				choices: l
+				choices: s
 			}),
-			F(t, {
-				label: G("park.onDue"),
+			p(R, {
+				label: U("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: G("park.route")
+					label: U("park.route")
 				}, {
 					value: "close",
-					label: G("park.close")
+					label: U("park.close")
 				}]
 			}),
-			F(t, {
-				label: G("park.note"),
+			p(R, {
+				label: U("park.note"),
 				lines: 2,
-				value: c.value,
-				onInput: ({ currentTarget: e }) => c.value = e.value
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/Thread.tsx
-var su = 5;
-async function cu(e, t) {
+var du = 5;
+async function fu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < su && (i === 0 || r); i += 1) {
-		let i = await b("GET /v1/threads/{thread}", {
+	for (let i = 0; i < du && (i === 0 || r); i += 1) {
+		let i = await N("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1479,178 +1496,178 @@ async function cu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function lu({ one: e, thread: t }) {
-	let { data: n } = _n(() => cu(t, e.session), e.session);
-	return n.value?.length ? F("nav", {
+function pu({ one: e, thread: n }) {
+	let { data: r } = le(() => fu(n, e.session), e.session);
+	return r.value?.length ? p("nav", {
 		class: "thread row",
-		"aria-label": G("thread.title"),
-		children: [F("span", {
+		"aria-label": U("thread.title"),
+		children: [p("span", {
 			class: "small-text soft",
-			children: G("thread.title")
-		}), n.value.map((t) => F(B, {
+			children: U("thread.title")
+		}), r.value.map((n) => p(t, {
 			bare: !0,
 			small: !0,
-			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
-			onClick: () => e.past.value = t,
+			"aria-current": e.past.value?.session === n.session ? "true" : void 0,
+			onClick: () => e.past.value = n,
 			children: [
-				ft(t.started),
+				gt(n.started),
 				" ",
-				lt(t.started)
+				nt(n.started)
 			]
-		}, t.session))]
+		}, n.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function uu({ desk: e, one: t, name: n, onFinish: r }) {
-	let { phase: i } = t.facts.value;
-	return i === "taking" ? F("p", {
+function mu({ desk: e, one: n, name: r, onFinish: i }) {
+	let { phase: a } = n.facts.value;
+	return a === "taking" ? p("p", {
 		class: "done",
-		children: G("done.taking", { name: N(n) })
-	}) : i === "wrap-up" ? F("div", {
+		children: U("done.taking", { name: o(r) })
+	}) : a === "wrap-up" ? p("div", {
 		class: "done row",
-		children: [F("span", {
+		children: [p("span", {
 			class: "grow",
-			children: G("done.file")
-		}), F(B, {
+			children: U("done.file")
+		}), p(t, {
 			primary: !0,
 			class: "fold",
-			onClick: r,
-			children: G("finish.go")
+			onClick: i,
+			children: U("finish.go")
 		})]
-	}) : F(du, {
+	}) : p(hu, {
 		desk: e,
-		one: t
+		one: n
 	});
 }
-function du({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? G("done.as", { result: N(A(r)) }) : G("done.done"), c = h(null);
-	U(() => {
-		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
+function hu({ desk: e, one: { session: n, facts: r } }) {
+	let { disposition: a, parked: s, nick: c } = r.value, l = e.workbins.find(n)?.unread, u = a ? U("done.as", { result: o(m(a)) }) : U("done.done"), d = v(null);
+	i(() => {
+		document.activeElement === document.body && d.current?.querySelector("button")?.focus();
 	}, []);
-	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return F("div", {
-		ref: c,
+	let f = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return p("div", {
+		ref: d,
 		class: "done row",
 		children: [
-			F("span", {
+			p("span", {
 				class: "grow",
-				children: i ? G("done.parked", { due: H(i.due) }) : o ? G("workbin.wrote", { name: N(K(a)) }) : s
+				children: s ? U("done.parked", { due: I(s.due) }) : l ? U("workbin.wrote", { name: o(W(c)) }) : u
 			}),
-			l && F(B, {
+			f && p(t, {
 				primary: !0,
-				onClick: () => e.choose(l.session),
-				children: G("done.next", { name: N(K(l.facts.value.nick)) })
+				onClick: () => e.choose(f.session),
+				children: U("done.next", { name: o(W(f.facts.value.nick)) })
 			}),
-			F(B, {
-				onClick: () => e.close(t),
-				children: G("done.close")
+			p(t, {
+				onClick: () => e.close(n),
+				children: U("done.close")
 			}),
-			(i || o) && F(B, {
-				disabled: e.pulling.value.has(t),
-				onClick: () => void e.pull(t),
-				children: G("workbin.resume")
+			(s || l) && p(t, {
+				disabled: e.pulling.value.has(n),
+				onClick: () => void e.pull(n),
+				children: U("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var fu = (e, t) => {
+var gu = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : da(e, t);
-		case "concluded": return e.agent === v.value?.agent ? null : da(e, t);
-		case "disposition": return da({
+		case "joined": return e.party.role === "customer" ? null : ma(e, t);
+		case "concluded": return e.agent === S.value?.agent ? null : ma(e, t);
+		case "disposition": return ma({
 			...e,
-			code: A(e.code)
+			code: m(e.code)
 		}, t);
-		default: return da(e, t);
+		default: return ma(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function pu({ one: e, isServing: t }) {
-	return F(ot, {
-		label: G("more.title"),
-		icon: pt,
-		children: [t && F(B, {
+function _u({ one: e, isServing: n }) {
+	return p(ft, {
+		label: U("more.title"),
+		icon: at,
+		children: [n && p(t, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: G("more.close")
-		}), F(B, {
+			children: U("more.close")
+		}), p(t, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: G(t ? "more.leave" : "more.leaveCoaching")
+			children: U(n ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function mu({ one: e, past: t }) {
-	return F(i, { children: [F("p", {
+function ed({ one: e, past: n }) {
+	return p(P, { children: [p("p", {
 		class: "notice quiet",
-		children: [F("span", {
+		children: [p("span", {
 			class: "grow",
-			children: G("past.title", {
-				service: C(t.service),
-				day: gt(t.started)
+			children: U("past.title", {
+				service: w(n.service),
+				day: _n(n.started)
 			})
-		}), F(B, {
+		}), p(t, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: G("past.back")
+			children: U("past.back")
 		})]
-	}), F(hu, {
-		session: t.session,
+	}), p(td, {
+		session: n.session,
 		through: e.session
-	}, t.session)] });
+	}, n.session)] });
 }
-function hu({ session: e, through: t }) {
-	let n = P(null), r = P("");
-	return U(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof ue ? M(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? F(ni, {
+function td({ session: e, through: t }) {
+	let n = f(null), r = f("");
+	return i(() => (ha(e, t).then((e) => n.value = e, (e) => r.value = e instanceof et ? a(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? p(ai, {
 		model: n.value,
-		describe: fu
-	}) : F("p", {
+		describe: gu
+	}) : p("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || G("past.loads")
+		children: r.value || U("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var gu = (e) => JSON.parse(e);
-function _u({ name: e }) {
-	return F("p", {
+var nd = (e) => JSON.parse(e);
+function rd({ name: e }) {
+	return p("p", {
 		class: "row grow",
-		children: [F(fe, {}), F("span", {
+		children: [p(oe, {}), p("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function ed({ file: e }) {
-	return e.value ? F("div", {
+function id({ file: e }) {
+	return e.value ? p("div", {
 		class: "row attached",
-		children: [F(_u, { name: gu(e.value)[1] }), F(B, {
+		children: [p(rd, { name: nd(e.value)[1] }), p(t, {
 			bare: !0,
 			small: !0,
-			iconLabel: G("responses.noFile"),
-			icon: I,
+			iconLabel: U("responses.noFile"),
+			icon: F,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var td = {
+var ad = {
 	choices: 5,
 	letters: 24
 };
-function nd(e, t) {
+function od(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= td.choices && n.every((e) => e.length <= td.letters) ? "quick_replies" : "list",
+		type: n.length <= ad.choices && n.every((e) => e.length <= ad.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1658,128 +1675,128 @@ function nd(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function rd({ shown: e, lines: t, isOpen: n }) {
-	let r = nd(e.value, t.value);
-	return !r && !n.value ? null : F("div", {
+function sd({ shown: e, lines: n, isOpen: r }) {
+	let i = od(e.value, n.value);
+	return !i && !r.value ? null : p("div", {
 		class: "beside",
-		children: [e.value && r ? F(ga, { content: r }) : F("textarea", {
+		children: [e.value && i ? p(to, { content: i }) : p("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": G("choices.lines"),
-			placeholder: G("choices.lines"),
-			value: t.value,
+			"aria-label": U("choices.lines"),
+			placeholder: U("choices.lines"),
+			value: n.value,
 			ref: (e) => {
-				e && !t.peek() && e.focus();
+				e && !n.peek() && e.focus();
 			},
 			onInput: ({ currentTarget: e }) => {
-				t.value = e.value;
+				n.value = e.value;
 			}
-		}), F(B, {
+		}), p(t, {
 			bare: !0,
 			small: !0,
-			iconLabel: G("choices.drop"),
-			icon: I,
+			iconLabel: U("choices.drop"),
+			icon: F,
 			onClick: () => {
-				e.value = "", t.value = "", n.value = !1;
+				e.value = "", n.value = "", r.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
-var id = "responses";
-function ad({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = h(null), a = e.found.value, o = e.at.value;
-	if (U(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
-	let s = a[o];
-	return F("div", {
+var cd = "responses";
+function ld({ finder: e, customer: t, channel: n, onTake: r }) {
+	let a = v(null), o = e.found.value, s = e.at.value;
+	if (i(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [s]), !o) return null;
+	let c = o[s];
+	return p("div", {
 		class: "responses",
-		children: [F("div", {
-			id,
-			ref: i,
+		children: [p("div", {
+			id: cd,
+			ref: a,
 			role: "listbox",
-			"aria-label": G("responses.title"),
+			"aria-label": U("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => F("div", {
-				id: `${id}-${n}`,
+			children: [o.map((t, n) => p("div", {
+				id: `${cd}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": n === o,
+				"aria-selected": n === s,
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: r,
-				children: [F("b", {
+				children: [p("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), F("span", {
+				}), p("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && F("p", {
+			}, t.name)), !o.length && p("p", {
 				class: "soft",
-				children: G("responses.none")
+				children: U("responses.none")
 			})]
-		}), s && F(od, {
-			one: s,
+		}), c && p(ud, {
+			one: c,
 			customer: t,
 			channel: n
 		})]
 	});
 }
-function od({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
-	let a = i?.capabilities && or(e, t, i.capabilities);
-	return F("div", {
+function ud({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && si(e, t, i.capabilities);
+	return p("div", {
 		class: "preview",
 		children: [
-			F("p", {
+			p("p", {
 				class: "small-text soft",
-				children: G("responses.seen", { name: r })
+				children: U("responses.seen", { name: r })
 			}),
-			!a && F("div", {
+			!a && p("div", {
 				class: "message mine last",
-				children: F("div", {
+				children: p("div", {
 					class: "what",
 					children: [
-						F(ha, {
-							text: t ? pi(e, t) : e,
+						p(eo, {
+							text: t ? gi(e, t) : e,
 							markdown: !i
 						}),
-						t && F(ga, { content: t }),
-						n && F(_u, { name: n })
+						t && p(to, { content: t }),
+						n && p(rd, { name: n })
 					]
 				})
 			}),
-			i && F(fr, {
+			i && p(mr, {
 				channel: i,
 				text: e,
 				content: t,
 				hasFile: !!n
 			}),
-			F("p", {
+			p("p", {
 				class: "small-text soft how",
 				children: [
-					F("kbd", { children: "↑" }),
+					p("kbd", { children: "↑" }),
 					" ",
-					F("kbd", { children: "↓" }),
+					p("kbd", { children: "↓" }),
 					" ",
-					G("commands.choose"),
+					U("commands.choose"),
 					" ",
-					F("kbd", { children: "Enter" }),
+					p("kbd", { children: "Enter" }),
 					" ",
-					G("responses.take")
+					U("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ld = class {
-	constructor(e) {
-		j(this, "found", R(null)), j(this, "at", R(0)), j(this, "session", void 0), j(this, "typed", null), j(this, "answer", Promise.resolve()), this.session = e;
+var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), pd = class {
+	constructor(t) {
+		e(this, "found", E(null)), e(this, "at", E(0)), e(this, "session", void 0), e(this, "typed", null), e(this, "answer", Promise.resolve()), this.session = t;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1792,7 +1809,7 @@ var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await b("GET /v1/responses", { query: {
+		let { responses: t } = await N("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1800,248 +1817,248 @@ var sd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, cd = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function ud(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = O(() => new ld(e), [e]), o = i ? sd(t.value) : null;
-	return U(() => a.look(o), [a, o]), O(() => {
-		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(sd(t.peek()));
-			let i = await a.take();
-			i && (t.value = cd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+function md(e, { text: t, shown: n, file: r, isOn: a }) {
+	let o = O(() => new pd(e), [e]), s = a ? dd(t.value) : null;
+	return i(() => o.look(s), [o, s]), O(() => {
+		let e = !1, i = !1, s = async () => {
+			e = !0, o.look(dd(t.peek()));
+			let a = await o.take();
+			a && (t.value = fd(t.peek(), a.text), n.value = a.content ? JSON.stringify(a.content) : "", a.file && (r.value = JSON.stringify([a.name, a.file]))), a && i && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, i = !1;
 		};
 		return {
-			finder: a,
+			finder: o,
 			take: s,
 			onKey: (n) => {
-				let r = a.found.peek();
-				if (!i || sd(t.peek()) === null || r?.length === 0) return !1;
+				let r = o.found.peek();
+				if (!a || dd(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
-				if (c) a.move(c);
-				else if (ea(n)) e ? o = !0 : s();
+				if (c) o.move(c);
+				else if (ra(n)) e ? i = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
 		};
 	}, [
-		a,
+		o,
 		t,
 		n,
 		r,
-		i
+		a
 	]);
 }
 // src/desk/sheet/Write.tsx
-function dd({ desk: e, one: t, name: n, channel: r }) {
-	let { audience: a } = t.facts.value, o = a !== "all", s = o ? "staff" : t.to.value, c = s === "staff", l = N(n), u = P(!1), d = t.draft(s), [f, p, m] = [
-		t.draft("content"),
-		t.draft("choices"),
-		t.draft("file")
-	], { finder: g, take: _, onKey: v } = ud(t.session, {
-		text: d,
-		shown: f,
-		file: m,
-		isOn: !c
-	}), y = g.found.value, b = t.draft("quote"), x = gr(r), C = c ? null : x, w = r?.templates.length && !c ? () => t.dialog.value = "template" : void 0, T = c ? void 0 : nd(f.value, p.value), E = t.canPark && !c && !C, D = h(!1), O = () => {
-		D.current = !0, document.querySelector("#write")?.form?.requestSubmit(), D.current = !1;
+function hd({ desk: e, one: n, name: r, channel: i }) {
+	let { audience: a } = n.facts.value, s = a !== "all", c = s ? "staff" : n.to.value, l = c === "staff", u = o(r), d = f(!1), m = n.draft(c), [h, g, _] = [
+		n.draft("content"),
+		n.draft("choices"),
+		n.draft("file")
+	], { finder: y, take: b, onKey: x } = md(n.session, {
+		text: m,
+		shown: h,
+		file: _,
+		isOn: !l
+	}), S = y.found.value, C = n.draft("quote"), w = ti(i), T = l ? null : w, E = i?.templates.length && !l ? () => n.dialog.value = "template" : void 0, D = l ? void 0 : od(h.value, g.value), te = n.canPark && !l && !T, O = v(!1), k = () => {
+		O.current = !0, document.querySelector("#write")?.form?.requestSubmit(), O.current = !1;
 	};
-	return S(() => {
-		o && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [o, d.value]), F("div", {
+	return ee(() => {
+		s && (n.to.value = n.draft("staff").value ? "staff" : "all");
+	}, [s, m.value]), p("div", {
 		class: "writes",
 		children: [
-			C && F(_r, {
-				obstacle: C,
-				onTemplate: w
+			T && p(_r, {
+				obstacle: T,
+				onTemplate: E
 			}),
-			y && F(ad, {
-				finder: g,
-				customer: l,
-				channel: r,
-				onTake: () => void _()
+			S && p(ld, {
+				finder: y,
+				customer: u,
+				channel: i,
+				onTake: () => void b()
 			}),
-			F(ma, {
+			p(_a, {
 				id: "write",
-				class: c ? "whispers" : "",
-				draft: d,
-				onKey: (e) => v(e) ? !0 : C && ea(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ao(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), O(), !0),
-				list: y?.length ? {
-					id,
-					row: `${id}-${g.at.value}`
+				class: l ? "whispers" : "",
+				draft: m,
+				onKey: (e) => x(e) ? !0 : T && ra(e) ? (e.preventDefault(), !0) : !te || e.isComposing || co(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), k(), !0),
+				list: S?.length ? {
+					id: cd,
+					row: `${cd}-${y.at.value}`
 				} : void 0,
-				disabled: C === "optedOut",
+				disabled: T === "optedOut",
 				focus: e.wantsToWrite,
-				hint: c ? G("write.whisperHint", { name: l }) : rr("write.hint"),
+				hint: l ? U("write.whisperHint", { name: u }) : st("write.hint"),
 				onSend: (e) => {
-					t.fresh.value = void 0;
-					let n = b.value && !c ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
-						return !t || !["quick_replies", "list"].includes(t.type) || pi(e, t) !== e ? e : `${e}
-${oa(t.items.map(({ title: e = "" }) => e))}`;
-					}(e, T), {
-						audience: s,
-						...n,
-						...T ? { content: T } : {}
+					n.fresh.value = void 0;
+					let t = C.value && !l ? { reply_to: Number(C.value) } : {}, r = n.model.send(function(e, t) {
+						return !t || !["quick_replies", "list"].includes(t.type) || gi(e, t) !== e ? e : `${e}
+${la(t.items.map(({ title: e = "" }) => e))}`;
+					}(e, D), {
+						audience: c,
+						...t,
+						...D ? { content: D } : {}
 					});
-					c || (m.value && t.model.files?.addFromResponse(...gu(m.value)), D.current && t.parkAfter(r), b.value = "", m.value = "", f.value = "", p.value = "", u.value = !1);
+					l || (_.value && n.model.files?.addFromResponse(...nd(_.value)), O.current && n.parkAfter(r), C.value = "", _.value = "", h.value = "", g.value = "", d.value = !1);
 				},
-				onTyping: (n) => {
-					c || e.socket.send({
+				onTyping: (t) => {
+					l || e.socket.send({
 						op: "typing",
-						session: t.session,
-						on: n
+						session: n.session,
+						on: t
 					});
 				},
-				before: F(i, { children: [F("div", {
+				before: p(P, { children: [p("div", {
 					class: "row",
 					children: [
-						F("fieldset", {
+						p("fieldset", {
 							class: "switch",
 							children: [
-								F("legend", {
+								p("legend", {
 									class: "unseen",
-									children: G("write.to")
+									children: U("write.to")
 								}),
-								!o && F(fd, {
-									one: t,
+								!s && p(gd, {
+									one: n,
 									to: "all",
-									label: G("write.toCustomer", { name: l })
+									label: U("write.toCustomer", { name: u })
 								}),
-								F(fd, {
-									one: t,
+								p(gd, {
+									one: n,
 									to: "staff",
-									label: G("write.toColleagues"),
-									isOnly: o
+									label: U("write.toColleagues"),
+									isOnly: s
 								})
 							]
 						}),
-						F("span", { class: "grow" }),
-						c && F("span", {
+						p("span", { class: "grow" }),
+						l && p("span", {
 							class: "small-text soft cut",
-							children: G("write.unseen", { name: l })
+							children: U("write.unseen", { name: u })
 						})
 					]
-				}), b.value && !c && F("div", {
+				}), C.value && !l && p("div", {
 					class: "row quoting",
-					children: [F(ei, {
-						model: t.model,
-						seq: Number(b.value)
-					}), F(B, {
+					children: [p(ri, {
+						model: n.model,
+						seq: Number(C.value)
+					}), p(t, {
 						bare: !0,
 						small: !0,
-						icon: I,
-						iconLabel: dr("quote.drop"),
-						onClick: () => b.value = ""
+						icon: F,
+						iconLabel: lr("quote.drop"),
+						onClick: () => C.value = ""
 					})]
 				})] }),
-				after: F(i, { children: [
-					!c && F(rd, {
-						shown: f,
-						lines: p,
-						isOpen: u
+				after: p(P, { children: [
+					!l && p(sd, {
+						shown: h,
+						lines: g,
+						isOpen: d
 					}),
-					!c && F(ed, { file: m }),
-					r && !c && !C && F(i, { children: [F(fr, {
-						channel: r,
-						text: d.value,
-						content: T,
-						hasFile: m.value !== ""
-					}), F(mr, {
-						channel: r,
-						text: d.value,
-						content: T
+					!l && p(id, { file: _ }),
+					i && !l && !T && p(P, { children: [p(mr, {
+						channel: i,
+						text: m.value,
+						content: D,
+						hasFile: _.value !== ""
+					}), p(hr, {
+						channel: i,
+						text: m.value,
+						content: D
 					})] }),
-					F("div", {
+					p("div", {
 						class: "row",
 						children: [
-							!C && F(pa, {
-								model: t.model,
-								audience: s,
+							!T && p(ga, {
+								model: n.model,
+								audience: c,
 								low: !0
 							}),
-							!c && C !== "optedOut" && F(i, { children: [F(B, {
+							!l && T !== "optedOut" && p(P, { children: [p(t, {
 								bare: !0,
 								small: !0,
 								icon: en,
 								onClick: () => {
-									y || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									S || (m.value += m.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: G("responses.open")
-							}), F(B, {
+								children: U("responses.open")
+							}), p(t, {
 								bare: !0,
 								small: !0,
-								iconLabel: G("choices.open"),
-								icon: nn,
-								"aria-pressed": u.value,
-								onClick: () => u.value = !u.value
+								iconLabel: U("choices.open"),
+								icon: pn,
+								"aria-pressed": d.value,
+								onClick: () => d.value = !d.value
 							})] }),
-							w && !C && F(B, {
+							E && !T && p(t, {
 								bare: !0,
 								small: !0,
-								icon: fe,
-								iconLabel: dr("template.title"),
-								onClick: w
+								icon: oe,
+								iconLabel: lr("template.title"),
+								onClick: E
 							}),
-							F("span", {
+							p("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !o && !E && !C && G(c ? "write.back" : "write.how", { key: J("whisper") })
+								children: !s && !te && !T && U(l ? "write.back" : "write.how", { key: K("whisper") })
 							}),
-							E && F(B, {
+							te && p(t, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: J("sendAndPark"),
-								onClick: O,
-								children: F("span", {
+								title: K("sendAndPark"),
+								onClick: k,
+								children: p("span", {
 									class: "cut",
-									children: G("park.send")
+									children: U("park.send")
 								})
 							}),
-							F(B, {
+							p(t, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: C !== null,
+								disabled: T !== null,
 								children: [
-									c ? G("write.whisper") : rr("write.send"),
+									l ? U("write.whisper") : st("write.send"),
 									" ",
-									F(cn, { mirror: !0 })
+									p(on, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			r && t.dialog.value === "template" && F(ur, {
-				templates: r.templates,
-				onSend: (e) => t.model.thread.post({
+			i && n.dialog.value === "template" && p(ni, {
+				templates: i.templates,
+				onSend: (e) => n.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => t.dialog.value = null
+				onClose: () => n.dialog.value = null
 			})
 		]
 	});
 }
-function fd({ one: e, to: t, label: n, isOnly: r }) {
-	return F("label", { children: [
-		F("input", {
+function gd({ one: e, to: t, label: n, isOnly: r }) {
+	return p("label", { children: [
+		p("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && F(le, { size: "small" }),
-		F("span", {
+		t === "staff" && p(_e, { size: "small" }),
+		p("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var pd = {
+var _d = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2052,368 +2069,368 @@ var pd = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, md = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? pl(e) : M(e);
-function hd(e) {
-	let t = pd[e.frame.op];
-	return hr(e) ?? (t ? G(t) : e.frame.op);
+}, ef = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? _l(e) : a(e);
+function tf(e) {
+	let t = _d[e.frame.op];
+	return ei(e) ?? (t ? U(t) : e.frame.op);
 }
-var gd = "conversation-tags";
-function _d({ desk: e, one: t, onList: n, onPerson: r }) {
-	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d } = t.facts.value, f = ti(i), p = c === "open" && d === "all", m = (e) => {
-		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, h = K(a), g = X(t.facts.value), _ = () => t.dialog.value = null, v = e.order.value.waiting.length, y = [o && C(o), s && k(s)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return F("section", {
+var nf = "conversation-tags";
+function rf({ desk: e, one: n, onList: r, onPerson: i }) {
+	let { model: a } = n, { nick: o, service: s, queue: c, phase: l, invitedAs: u, thread: d, audience: f } = n.facts.value, m = ii(a), h = l === "open" && f === "all", g = (e) => {
+		n.to.value = "all", n.draft("quote").value = String(e), document.getElementById("write")?.focus();
+	}, _ = W(o), v = J(n.facts.value), y = () => n.dialog.value = null, b = e.order.value.waiting.length, x = [s && w(s), c && j(c)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return p("section", {
 		class: "sheet",
-		"aria-label": G("sheet.title", { name: h }),
+		"aria-label": U("sheet.title", { name: _ }),
 		children: [
-			F("header", { children: [
-				n && F(B, {
+			p("header", { children: [
+				r && p(t, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": G("sheet.back", { count: v }),
-					onClick: n,
+					"aria-label": U("sheet.back", { count: b }),
+					onClick: r,
 					children: [
-						F(at, { class: "back-arrow" }),
+						p(mt, { class: "back-arrow" }),
 						" ",
-						v || ""
+						b || ""
 					]
 				}),
-				F("h2", {
+				p("h2", {
 					class: "cut",
 					dir: "auto",
-					children: h
+					children: _
 				}),
-				F(W, { channel: t.facts.value.channel }),
-				F("span", {
+				p(H, { channel: n.facts.value.channel }),
+				p("span", {
 					class: "soft cut grow",
-					children: y.join(", ")
+					children: x.join(", ")
 				}),
-				g && z() && F(B, {
+				v && D() && p(t, {
 					bare: !0,
 					small: !0,
-					icon: mt,
-					title: G("invite.long"),
-					onClick: () => t.dialog.value = "invite",
-					children: F("span", {
+					icon: T,
+					title: U("invite.long"),
+					onClick: () => n.dialog.value = "invite",
+					children: p("span", {
 						class: "word extra",
-						children: G("invite.go")
+						children: U("invite.go")
 					})
 				}),
-				g && F(_c, { one: t }),
-				t.canPark && F(B, {
+				v && p(rl, { one: n }),
+				n.canPark && p(t, {
 					bare: !0,
 					small: !0,
-					icon: pn,
-					title: G("park.long"),
-					onClick: () => t.dialog.value = "park",
-					children: F("span", {
+					icon: cr,
+					title: U("park.long"),
+					onClick: () => n.dialog.value = "park",
+					children: p("span", {
 						class: "word extra",
-						children: G("park.go")
+						children: U("park.go")
 					})
 				}),
-				c === "open" && l && F(B, {
+				l === "open" && u && p(t, {
 					small: !0,
-					onClick: () => t.leave(),
-					children: G(`colleague.leave.${l}`)
+					onClick: () => n.leave(),
+					children: U(`colleague.leave.${u}`)
 				}),
-				c === "open" && !l && F(pu, {
-					one: t,
-					isServing: g
+				l === "open" && !u && p(_u, {
+					one: n,
+					isServing: v
 				}),
-				F(B, {
+				p(t, {
 					small: !0,
 					class: "fold",
-					icon: ir,
-					onClick: r,
-					children: G("person.title")
+					icon: ct,
+					onClick: i,
+					children: U("person.title")
 				})
 			] }),
-			F(ef, { one: t }),
-			u && F(lu, {
-				one: t,
-				thread: u
+			p(af, { one: n }),
+			d && p(pu, {
+				one: n,
+				thread: d
 			}),
-			t.past.value ? F(mu, {
-				one: t,
-				past: t.past.value
-			}) : F(ni, {
-				model: i,
-				describe: fu,
-				canWrite: p,
-				onQuote: p && f?.capabilities?.quotes ? m : void 0,
-				unread: t.fresh.value,
+			n.past.value ? p(ed, {
+				one: n,
+				past: n.past.value
+			}) : p(ai, {
+				model: a,
+				describe: gu,
+				canWrite: h,
+				onQuote: h && m?.capabilities?.quotes ? g : void 0,
+				unread: n.fresh.value,
 				children: [
-					F(ca, { model: i }),
-					F(ia, {
-						model: i,
-						explain: md,
-						describeWrite: hd,
-						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => F(nf, {
-							one: t,
+					p(da, { model: a }),
+					p(sa, {
+						model: a,
+						explain: ef,
+						describeWrite: tf,
+						onEdit: (e, t) => n.writeAgain(e, t),
+						actions: (e) => p(sf, {
+							one: n,
 							entry: e
 						})
 					}),
-					F(ta, { model: i })
+					p(ia, { model: a })
 				]
 			}),
-			F(rf, { one: t }),
-			c === "open" ? F(dd, {
+			p(cf, { one: n }),
+			l === "open" ? p(hd, {
 				desk: e,
-				one: t,
-				name: h,
-				channel: f
-			}) : F(uu, {
+				one: n,
+				name: _,
+				channel: m
+			}) : p(mu, {
 				desk: e,
-				one: t,
-				name: h,
-				onFinish: r
+				one: n,
+				name: _,
+				onFinish: i
 			}),
-			g && t.dialog.value === "invite" && F(_l, {
-				one: t,
-				onClose: _
+			v && n.dialog.value === "invite" && p(ru, {
+				one: n,
+				onClose: y
 			}),
-			g && t.dialog.value === "park" && F(ou, {
-				one: t,
-				onClose: _
+			v && n.dialog.value === "park" && p(uu, {
+				one: n,
+				onClose: y
 			})
 		]
 	});
 }
-function ef({ one: e }) {
+function af({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return F(la, {
-		id: gd,
-		label: G("tags.title"),
-		addLabel: G("tags.add"),
+	return p(fa, {
+		id: nf,
+		label: U("tags.title"),
+		addLabel: U("tags.add"),
 		tags: t,
-		available: u(n),
+		available: re(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var tf = [
+var of = [
 	410,
 	413,
 	422
 ];
-function nf({ one: e, entry: t }) {
-	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !tf.includes(a?.status ?? 0) ? F(B, {
+function sf({ one: e, entry: n }) {
+	let { state: r, tried: i, frame: a, refusal: o } = n;
+	return a.op === "send" ? r === "refused" && !of.includes(o?.status ?? 0) ? p(t, {
 		small: !0,
-		onClick: () => e.model.resend(t),
-		children: G("pending.again")
-	}) : n !== "sending" || r ? null : F(B, {
+		onClick: () => e.model.resend(n),
+		children: U("pending.again")
+	}) : r !== "sending" || i ? null : p(t, {
 		bare: !0,
 		small: !0,
-		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: G("pending.back")
+		onClick: () => e.writeAgain(e.model.withdraw(n), n),
+		children: U("pending.back")
 	}) : null;
 }
-function rf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - d.value) / 1e3) : 0;
-	return mn.value ? n === "open" ? uo(e.facts.value) ? F("p", {
+function cf({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, l = t ? Math.max(0, (Date.parse(t) - c.value) / 1e3) : 0;
+	return fe.value ? n === "open" ? mo(e.facts.value) ? p("p", {
 		class: "notice overdue",
-		children: [F(ae, {}), G("sheet.overdue", { name: N(K(a)) })]
-	}) : t ? F("p", {
+		children: [p(s, {}), U("sheet.overdue", { name: o(W(a)) })]
+	}) : t ? p("p", {
 		class: "notice",
-		children: G("sheet.closes", { time: L(s) })
-	}) : r.get(i)?.away ? F("p", {
+		children: U("sheet.closes", { time: V(l) })
+	}) : r.get(i)?.away ? p("p", {
 		class: "notice quiet",
-		children: [F(le, {}), G("sheet.away", { name: N(K(a)) })]
-	}) : null : null : F("p", {
+		children: [p(_e, {}), U("sheet.away", { name: o(W(a)) })]
+	}) : null : null : p("p", {
 		class: "notice",
 		role: "status",
-		children: [F(he, {}), F("span", { children: [
-			F("b", { children: G("lost.since", { time: nt(o.value) }) }),
+		children: [p(cn, {}), p("span", { children: [
+			p("b", { children: U("lost.since", { time: an(nr.value) }) }),
 			" ",
-			G("lost.writeOn")
+			U("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function af(e) {
-	let { value: t } = e.facts, n = X(t) && z(), r = (t.phase === "open" || t.phase === "wrap-up") && u(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function lf(e) {
+	let { value: t } = e.facts, n = J(t) && D(), r = (t.phase === "open" || t.phase === "wrap-up") && re(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: G("invite.long"),
-			icon: mt,
+			label: U("invite.long"),
+			icon: T,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: G("park.long"),
-			icon: pn,
+			label: U("park.long"),
+			icon: cr,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: G("tags.add"),
-			icon: ut,
+			label: U("tags.add"),
+			icon: rt,
 			key: "tag",
-			run: () => sn("conversation-tags")
+			run: () => ln("conversation-tags")
 		},
-		...i.flatMap((t) => nl(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => ol(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: on
+			icon: gn
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function of(e) {
+function uf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: G(t, { name: K(i) }),
+		label: U(t, { name: W(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", pn)), ...ol(e).map(n("pull.takeWhom", y))];
+	return [...t.map(n("workbin.resumeWhom", cr)), ...ul(e).map(n("pull.takeWhom", M))];
 }
 // src/desk/commands/commands.ts
-var sf = () => document.getElementById("write")?.focus();
-function cf(e, t) {
+var df = () => document.getElementById("write")?.focus();
+function ff(e, t) {
 	return [
-		...lf(e, t),
-		...uf(e, t),
-		...df(e),
+		...pf(e, t),
+		...mf(e, t),
+		...hf(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !z() || ri(r.value?.channels, t).length === 0 ? [] : [{
+			return !D() || fr(B.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: dr("new.title"),
-				icon: x,
+				label: lr("new.title"),
+				icon: C,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...of(e)
+		...uf(e)
 	];
 }
-function lf(e, t) {
+function pf(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r } = n.facts.value, i = X(n.facts.value);
+	let { phase: i } = n.facts.value, a = J(n.facts.value);
 	return [
-		i && {
+		a && {
 			group: "here",
-			label: G("transfer.long"),
-			icon: pe,
+			label: U("transfer.long"),
+			icon: tr,
 			key: "transfer",
-			run: () => sn("transfer")
+			run: () => ln("transfer")
 		},
-		i && {
+		a && {
 			group: "here",
-			label: G("write.toColleagues"),
-			icon: le,
+			label: U("write.toColleagues"),
+			icon: _e,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), sf();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), df();
 			}(e)
 		},
-		(i || r === "wrap-up") && {
+		(a || i === "wrap-up") && {
 			group: "here",
-			label: G("finish.long"),
-			icon: ar,
+			label: U("finish.long"),
+			icon: r,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${el} [name="disposition"]`), n = document.getElementById(el)?.contains(document.activeElement);
-				n ? document.querySelector(`#${el}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${il} [name="disposition"]`), n = document.getElementById(il)?.contains(document.activeElement);
+				n ? document.querySelector(`#${il}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...af(n),
-		i && {
+		...lf(n),
+		a && {
 			group: "here",
-			label: G("more.close"),
-			icon: I,
+			label: U("more.close"),
+			icon: F,
 			run: () => n.model.thread.post({ op: "close" })
 		},
-		r === "open" && {
+		i === "open" && {
 			group: "here",
-			label: G(i ? "more.leave" : "more.leaveCoaching"),
-			icon: D,
+			label: U(a ? "more.leave" : "more.leaveCoaching"),
+			icon: te,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: G("person.long"),
-			icon: ir,
+			label: U("person.long"),
+			icon: ct,
 			key: "person",
 			run: () => t.showPerson()
 		},
-		r === "done" && {
+		i === "done" && {
 			group: "here",
-			label: G("done.close"),
-			icon: I,
+			label: U("done.close"),
+			icon: F,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function uf(e, t) {
-	let [n] = e.offers.value, r = K(n?.nick);
+function mf(e, t) {
+	let [n] = e.offers.value, i = W(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: G("offer.acceptWhom", { name: r }),
-			icon: ar,
+			label: U("offer.acceptWhom", { name: i }),
+			icon: r,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: G("offer.declineWhom", { name: r }),
-			icon: I,
+			label: U("offer.declineWhom", { name: i }),
+			icon: F,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: G("own.toggle"),
-			icon: y,
+			label: U("own.toggle"),
+			icon: M,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...lc().map((t) => ({
+		...pc().map((t) => ({
 			group: "self",
-			label: `${G("own.notReady")}: ${cc(t)}`,
-			icon: y,
+			label: `${U("own.notReady")}: ${fc(t)}`,
+			icon: M,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(Q).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(X).filter((e) => e !== Z.value).map((e) => ({
 			group: "self",
-			label: G(`sound.${e}`),
-			icon: te,
+			label: U(`sound.${e}`),
+			icon: ie,
 			run: () => function(e) {
-				$.value = e, rc.set("loudness", e), hs(Q[e]);
+				Z.value = e, sc.set("loudness", e), tc(X[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: G("keys.title"),
-			icon: nn,
+			label: U("keys.title"),
+			icon: pn,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: G("own.signOut"),
-			icon: cn,
-			run: () => void ln()
+			label: U("own.signOut"),
+			icon: on,
+			run: () => void b()
 		}
 	].filter((e) => e !== !1);
 }
-function df(e) {
+function hf(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2421,44 +2438,44 @@ function df(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${K(n)}${i}`,
-			icon: s,
+			label: `${W(n)}${i}`,
+			icon: rr,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: G("keys.next"),
-			icon: _,
+			label: U("keys.next"),
+			icon: x,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: G("keys.previous"),
-			icon: et,
+			label: U("keys.previous"),
+			icon: or,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function ff({ name: e, nth: t }, n, r) {
+function gf({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: sf,
-		part: pf
+		write: df,
+		part: _f
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = cf(n, r).find(({ key: t }) => t === e);
+	let a = ff(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function pf() {
+function _f() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2468,7 +2485,7 @@ function pf() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var mf = {
+var ep = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2488,12 +2505,12 @@ var mf = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function hf(e) {
-	return e === "park" || e === "sendAndPark" ? r.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? u().length > 0 : e !== "invite" || z();
+function tp(e) {
+	return e === "park" || e === "sendAndPark" ? B.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? re().length > 0 : e !== "invite" || D();
 }
-function gf({ onClose: e }) {
-	let t = P(null), n = P(""), r = (e, r) => {
-		if (t.value !== r || [
+function np({ onClose: e }) {
+	let n = f(null), r = f(""), i = (e, t) => {
+		if (n.value !== t || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -2501,646 +2518,646 @@ function gf({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : io(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && no(r, i) ? "" : G(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : so(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		r.value = a && ao(t, i) ? "" : U(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), n.value = null;
 	};
-	return F(sa, {
-		label: G("keys.title"),
+	return p(ua, {
+		label: U("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			F("h2", { children: G("keys.title") }),
-			F("dl", { children: Object.keys(q).filter(hf).map((e) => F("div", { children: [F("dt", { children: G(mf[e]) }), F("dd", { children: _a.includes(e) ? F("kbd", { children: J(e) }) : F("button", {
+			p("h2", { children: U("keys.title") }),
+			p("dl", { children: Object.keys(G).filter(tp).map((e) => p("div", { children: [p("dt", { children: U(ep[e]) }), p("dd", { children: no.includes(e) ? p("kbd", { children: K(e) }) : p("button", {
 				type: "button",
-				"aria-label": G("keys.change", {
-					command: G(mf[e]),
-					key: J(e)
+				"aria-label": U("keys.change", {
+					command: U(ep[e]),
+					key: K(e)
 				}),
-				onClick: () => t.value = e,
-				onKeyDown: (t) => r(t, e),
-				onBlur: () => t.value = null,
-				children: F("kbd", { children: t.value === e ? G("keys.press") : J(e) })
+				onClick: () => n.value = e,
+				onKeyDown: (t) => i(t, e),
+				onBlur: () => n.value = null,
+				children: p("kbd", { children: n.value === e ? U("keys.press") : K(e) })
 			}) })] }, e)) }),
-			F("p", {
+			p("p", {
 				class: "trouble",
 				role: "alert",
-				children: n.value
+				children: r.value
 			}),
-			F("div", {
+			p("div", {
 				class: "row",
-				children: [F("span", {
+				children: [p("span", {
 					class: "grow small-text soft",
-					children: G("keys.how")
-				}), F(B, {
+					children: U("keys.how")
+				}), p(t, {
 					onClick: e,
-					children: G("keys.close")
+					children: U("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var _f = [
+var rp = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], ep = {
+], ip = {
 	all: 8,
 	found: 12
 };
-function tp(e, t) {
-	let n = rt(t).split(/\s+/).filter(Boolean);
+function ap(e, t) {
+	let n = dt(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = rt(e).split(/[^\p{L}\p{N}]+/u);
+		let t = dt(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function np({ all: e, customer: t, onContact: n, onClose: r }) {
-	let i = P(""), a = P(0), o = h(null), { contacts: s } = li(z() ? i.value : ""), c = s.map((e) => ({
+function op({ all: e, customer: t, onContact: n, onClose: r }) {
+	let a = f(""), o = f(0), s = v(null), { contacts: c } = fi(D() ? a.value : ""), l = c.map((e) => ({
 		group: "contacts",
-		label: oi(e),
-		detail: di(e),
-		icon: on,
+		label: mi(e),
+		detail: hi(e),
+		icon: gn,
 		run: () => n(e)
-	})), l = [...tp(e, i.value), ...c], u = G(z() ? "commands.findContacts" : "commands.find"), d = _f.map((e) => ({
+	})), u = [...ap(e, a.value), ...l], d = U(D() ? "commands.findContacts" : "commands.find"), m = rp.map((e) => ({
 		group: e,
-		rows: l.filter((t) => t.group === e).slice(0, i.value ? ep.found : ep.all)
-	})).filter(({ rows: e }) => e.length), f = d.flatMap((e) => e.rows), p = (e) => {
+		rows: u.filter((t) => t.group === e).slice(0, a.value ? ip.found : ip.all)
+	})).filter(({ rows: e }) => e.length), h = m.flatMap((e) => e.rows), g = (e) => {
 		e && (r(), setTimeout(e.run));
 	};
-	return U(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), F(sa, {
-		label: G("commands.title"),
+	return i(() => s.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), p(ua, {
+		label: U("commands.title"),
 		class: "palette",
 		onClose: r,
 		children: [
-			F("div", {
+			p("div", {
 				class: "ask",
 				children: [
-					F(st, {}),
-					F("input", {
+					p(un, {}),
+					p("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": f.length ? `command-${a.value}` : void 0,
-						"aria-label": u,
-						placeholder: u,
+						"aria-activedescendant": h.length ? `command-${o.value}` : void 0,
+						"aria-label": d,
+						placeholder: d,
 						onInput: ({ currentTarget: e }) => {
-							i.value = e.value, a.value = 0;
+							a.value = e.value, o.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) a.value = (a.value + t + f.length) % Math.max(1, f.length);
-							else if (e.key === "Enter" && !e.isComposing) p(f[a.value]);
+							if (t) o.value = (o.value + t + h.length) % Math.max(1, h.length);
+							else if (e.key === "Enter" && !e.isComposing) g(h[o.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					F("kbd", { children: "Esc" })
+					p("kbd", { children: "Esc" })
 				]
 			}),
-			F("div", {
+			p("div", {
 				id: "commands",
-				ref: o,
+				ref: s,
 				role: "listbox",
-				"aria-label": G("commands.title"),
+				"aria-label": U("commands.title"),
 				class: "found",
-				children: [d.map(({ group: e, rows: n }) => F("div", {
+				children: [m.map(({ group: e, rows: n }) => p("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [F("p", {
+					children: [p("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? G("commands.here", { name: t }) : G(`commands.${e}`)
+						children: e === "here" ? U("commands.here", { name: t }) : U(`commands.${e}`)
 					}), n.map((e) => {
-						let t = f.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
-						return F("div", {
+						let t = h.indexOf(e), { icon: n, key: r, label: i, detail: a } = e;
+						return p("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === a.value,
-							onPointerMove: () => a.value = t,
-							onClick: () => p(e),
+							"aria-selected": t === o.value,
+							onPointerMove: () => o.value = t,
+							onClick: () => g(e),
 							children: [
-								F(n, {}),
-								F("span", {
+								p(n, {}),
+								p("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										o && F("span", {
+										a && p("span", {
 											class: "soft small-text",
-											children: o
+											children: a
 										})
 									]
 								}),
-								r && F("kbd", { children: J(r) })
+								r && p("kbd", { children: K(r) })
 							]
 						}, t);
 					})]
-				}, e)), f.length === 0 && F("p", {
+				}, e)), h.length === 0 && p("p", {
 					class: "group",
-					children: G("commands.none")
+					children: U("commands.none")
 				})]
 			}),
-			F("p", {
+			p("p", {
 				class: "how",
-				children: [F("span", { children: [
-					F("kbd", { children: "↑" }),
+				children: [p("span", { children: [
+					p("kbd", { children: "↑" }),
 					" ",
-					F("kbd", { children: "↓" }),
+					p("kbd", { children: "↓" }),
 					" ",
-					G("commands.choose")
-				] }), F("span", { children: [
-					F("kbd", { children: "Enter" }),
+					U("commands.choose")
+				] }), p("span", { children: [
+					p("kbd", { children: "Enter" }),
 					" ",
-					G("commands.do")
+					U("commands.do")
 				] })]
 			})
 		]
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function rp({ desk: e }) {
+function sp({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? F(pr, {
+	return t ? p(oi, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function ip({ desk: e }) {
-	return e.trouble.value ? F("p", {
+function cp({ desk: e }) {
+	return e.trouble.value ? p("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, F(B, {
+		children: [e.trouble.value, p(t, {
 			bare: !0,
 			small: !0,
-			icon: I,
-			iconLabel: G("trouble.close"),
+			icon: F,
+			iconLabel: U("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function ap({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, i = K(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return F("section", {
+function lp({ one: e }) {
+	let { nick: t, contact: n, data: r } = e.facts.value, i = W(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return p("section", {
 		class: "contact-section",
-		children: [F("div", {
+		children: [p("div", {
 			class: "row who",
-			children: [F(re, {
+			children: [p(tn, {
 				name: i,
 				class: "big"
-			}), F("div", {
+			}), p("div", {
 				class: "grow",
-				children: [F("h2", {
+				children: [p("h2", {
 					dir: "auto",
 					children: i
-				}), F(op, { facts: e.facts.value })]
+				}), p(up, { facts: e.facts.value })]
 			})]
-		}), F("dl", {
+		}), p("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => F(ui, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => p(di, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function op({ facts: { identity: e, link: t } }) {
+function up({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
-	return F("p", {
+	return p("p", {
 		class: "small-text soft row",
-		children: [n ? F(tr, {
+		children: [n ? p(de, {
 			size: "small",
 			class: "proved"
-		}) : F(ir, { size: "small" }), F("span", {
+		}) : p(ct, { size: "small" }), p("span", {
 			class: "cut",
-			children: e ? G("person.proved", { identity: N(e) }) : G(n ? "person.verified" : "person.said")
+			children: e ? U("person.proved", { identity: o(e) }) : U(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function sp({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: a, contact: o, data: s, phase: c, channel: l, invitedAs: u, isClosed: d } = t.facts.value, { session: f } = t, m = ai(n?.contact_id ?? f, f, n?.seq), h = n?.previous, { value: g } = m.profile.data, _ = l !== "" && !g && !!m.profile.problem.value, { data: v } = _n(async () => _ ? sr(f) : null, `${f} ${_}`), y = v.value?.address, b = y ? [{
+function dp({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: d } = t.facts.value, { session: f } = t, m = ui(n?.contact_id ?? f, f, n?.seq), h = n?.previous, { value: g } = m.profile.data, _ = c !== "" && !g && !!m.profile.problem.value, { data: v } = le(async () => _ ? ur(f) : null, `${f} ${_}`), y = v.value?.address, b = y ? [{
 		kind: "channel",
-		scope: l,
+		scope: c,
 		value: y,
 		verified: !1
 	}] : [], x = {
 		name: g?.attributes.name ?? r,
 		identifiers: g?.identifiers ?? b,
-		channel: l
+		channel: c
 	};
-	return F(ci, {
+	return p(li, {
 		contact: m,
 		conversation: {
 			session: f,
-			name: K(r),
-			unit: a,
-			attributes: o,
+			name: W(r),
+			unit: i,
+			attributes: a,
 			revision: JSON.stringify([
 				n?.seq,
 				m.profile.data.value?.version,
-				s
+				o
 			])
 		},
-		status: F(op, { facts: t.facts.value }),
-		actions: F(i, { children: [F(cr, {
+		status: p(up, { facts: t.facts.value }),
+		actions: p(P, { children: [p(gr, {
 			recipient: x,
 			onOpen: (t) => e.newMessage.value = t
-		}), !u && F(lr, {
+		}), !l && p(pr, {
 			session: f,
-			name: K(r),
-			isOnChannel: l !== "",
+			name: W(r),
+			isOnChannel: c !== "",
 			revision: d
 		})] }),
-		readOnly: c === "done",
+		readOnly: s === "done",
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			y && F(ui, {
+			y && p(di, {
 				name: "channel",
 				value: y
 			}),
-			Object.entries(s).map(([e, t]) => F(ui, {
+			Object.entries(o).map(([e, t]) => p(di, {
 				name: e,
 				value: t
 			}, e)),
-			h && F(si, {
-				label: G("person.previous"),
+			h && p(ci, {
+				label: U("person.previous"),
 				children: [
-					p(h.agent),
+					u(h.agent),
 					", ",
-					ft(h.at)
+					gt(h.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var cp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function lp(e, t) {
-	let { records: n } = await b("GET /v1/records", { query: {
+var fp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function pp(e, t) {
+	let { records: n } = await N("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && cp(t, n));
+	return n.filter((n) => n.session !== e && fp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var up = 5;
-function dp({ one: e }) {
-	let t = P([]), n = P(!1), { session: i } = e;
-	if (f(() => {
-		let { contact: n, identity: a } = e.facts.value;
-		!r.value || !a && Object.keys(n).every((e) => e === "name") || t.peek().length || lp(i, {
-			contact: n,
-			identity: a
+var mp = 5;
+function hp({ one: e }) {
+	let n = f([]), r = f(!1), { session: i } = e;
+	if (l(() => {
+		let { contact: t, identity: r } = e.facts.value;
+		!B.value || !r && Object.keys(t).every((e) => e === "name") || n.peek().length || pp(i, {
+			contact: t,
+			identity: r
 		}).then((e) => {
-			t.value = e;
+			n.value = e;
 		}).catch(() => {});
-	}), t.value.length === 0) return null;
-	let a = n.value ? t.value : t.value.slice(0, up);
-	return F("section", { children: [
-		F("h2", { children: [
-			G("earlier.title"),
+	}), n.value.length === 0) return null;
+	let a = r.value ? n.value : n.value.slice(0, mp);
+	return p("section", { children: [
+		p("h2", { children: [
+			U("earlier.title"),
 			" ",
-			F("span", {
+			p("span", {
 				class: "small-text soft",
-				children: t.value.length
+				children: n.value.length
 			})
 		] }),
-		F("ul", {
+		p("ul", {
 			class: "past",
-			children: a.map((t) => F("li", { children: F("button", {
+			children: a.map((t) => p("li", { children: p("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					F(s, { size: "small" }),
-					F("span", {
+					p(rr, { size: "small" }),
+					p("span", {
 						class: "cut",
-						children: [C(t.service), t.disposition && A(t.disposition)].filter(Boolean).join(", ")
+						children: [w(t.service), t.disposition && m(t.disposition)].filter(Boolean).join(", ")
 					}),
-					F("time", {
+					p("time", {
 						dateTime: t.started,
-						children: gt(t.started)
+						children: _n(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		a.length < t.value.length && F(B, {
+		a.length < n.value.length && p(t, {
 			bare: !0,
 			small: !0,
-			onClick: () => n.value = !0,
-			children: G("earlier.all", { count: t.value.length })
+			onClick: () => r.value = !0,
+			children: U("earlier.all", { count: n.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var fp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? G("people.you") : n.party(e)?.nick || (t ? p(t) : "");
-function pp({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = P(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : F("section", { children: [
-		F("h2", { children: [G("notes.title"), a && !r.value && F(B, {
+var gp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? U("people.you") : n.party(e)?.nick || (t ? u(t) : "");
+function _p({ one: e }) {
+	let { notes: n, phase: r } = e.facts.value, i = f(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
+	return !o && n.length === 0 ? null : p("section", { children: [
+		p("h2", { children: [U("notes.title"), o && !i.value && p(t, {
 			bare: !0,
 			small: !0,
-			icon: _t,
-			onClick: () => r.value = !0,
-			children: G("notes.add")
+			icon: er,
+			onClick: () => i.value = !0,
+			children: U("notes.add")
 		})] }),
-		t.map((t) => F("div", {
+		n.map((t) => p("div", {
 			class: "saved-note",
-			children: [F(ha, {
+			children: [p(eo, {
 				text: t.text,
 				markdown: !0
-			}), F("span", {
+			}), p("span", {
 				class: "small-text soft",
 				children: [
-					fp(t, e),
+					gp(t, e),
 					" ",
-					lt(t.at)
+					nt(t.at)
 				]
 			})]
 		}, t.seq)),
-		r.value && F("form", {
+		i.value && p("form", {
 			class: "new-note",
 			onSubmit: (t) => {
-				t.preventDefault(), i.value.trim() && e.model.thread.post({
+				t.preventDefault(), a.value.trim() && e.model.thread.post({
 					op: "note",
-					text: i.value.trim()
-				}), i.value = "", r.value = !1;
+					text: a.value.trim()
+				}), a.value = "", i.value = !1;
 			},
-			children: [F("textarea", {
+			children: [p("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": G("notes.text"),
-				value: i.value,
+				"aria-label": U("notes.text"),
+				value: a.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), F("div", {
+				onInput: ({ currentTarget: e }) => a.value = e.value
+			}), p("div", {
 				class: "row",
-				children: [F(B, {
+				children: [p(t, {
 					type: "submit",
 					small: !0,
-					children: G("notes.save")
-				}), F(B, {
+					children: U("notes.save")
+				}), p(t, {
 					bare: !0,
 					small: !0,
-					onClick: () => r.value = !1,
-					children: G("notes.later")
+					onClick: () => i.value = !1,
+					children: U("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function mp({ one: e }) {
+function em({ one: e }) {
 	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return i.length === 0 ? null : F("section", { children: [F("h2", { children: G("people.title") }), F("ul", {
+	return i.length === 0 ? null : p("section", { children: [p("h2", { children: U("people.title") }), p("ul", {
 		class: "people",
-		children: [i.map((t) => F("li", {
-			class: hp(t) ? "unseen-by-customer" : "",
+		children: [i.map((t) => p("li", {
+			class: tm(t) ? "unseen-by-customer" : "",
 			children: [
-				F(re, {
+				p(tn, {
 					name: t.nick ?? "",
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: m } : {}
+					...t.role === "bot" ? { icon: _ } : {}
 				}),
-				F("span", {
+				p("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? G("people.you") : K(t.nick)
+					children: t.party === n ? U("people.you") : W(t.nick)
 				}),
-				F("span", {
+				p("span", {
 					class: "small-text soft",
-					children: gp(t, e)
+					children: nm(t, e)
 				}),
-				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => F(rl, {
+				J(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => p(sl, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => F(il, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => p(cl, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var hp = ({ audience: e = "all" }) => e !== "all";
-function gp(e, t) {
-	if (e.away) return G("people.away");
-	if (t.model.typists.value.has(e.party)) return G("people.writes");
+var tm = ({ audience: e = "all" }) => e !== "all";
+function nm(e, t) {
+	if (e.away) return U("people.away");
+	if (t.model.typists.value.has(e.party)) return U("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? G(`people.${n.mode}`) : e.audience === "supervisors" ? G("people.watches") : hp(e) ? G("people.coaches") : e.role === "customer" ? G("people.customer") : e.party === t.facts.value.me ? G("people.youAnswer") : G(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? U(`people.${n.mode}`) : e.audience === "supervisors" ? U("people.watches") : tm(e) ? U("people.coaches") : e.role === "customer" ? U("people.customer") : e.party === t.facts.value.me ? U("people.youAnswer") : U(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function _p({ desk: e, one: t, isOpen: n, onClose: r }) {
-	let { phase: a, audience: o, invitedAs: s } = t.facts.value;
-	return F("aside", {
-		class: `side ${n ? "open" : ""}`,
-		"aria-label": G("person.title"),
+function rm({ desk: e, one: n, isOpen: r, onClose: i }) {
+	let { phase: a, audience: o, invitedAs: s } = n.facts.value;
+	return p("aside", {
+		class: `side ${r ? "open" : ""}`,
+		"aria-label": U("person.title"),
 		children: [
-			F(B, {
+			p(t, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: I,
-				iconLabel: G("person.close"),
-				onClick: r
+				icon: F,
+				iconLabel: U("person.close"),
+				onClick: i
 			}),
-			z() && a !== "taking" ? F(sp, {
+			D() && a !== "taking" ? p(dp, {
 				desk: e,
-				one: t
-			}) : F(i, { children: [F(ap, { one: t }), !z() && F(dp, { one: t }, t.session)] }),
-			F(pp, { one: t }),
-			F(mp, { one: t }),
-			o === "all" && !s && F(tl, {
-				one: t,
+				one: n
+			}) : p(P, { children: [p(lp, { one: n }), !D() && p(hp, { one: n }, n.session)] }),
+			p(_p, { one: n }),
+			p(em, { one: n }),
+			o === "all" && !s && p(al, {
+				one: n,
 				hidden: a === "done" || a === "taking"
 			}),
-			t.canPark && F(au, { one: t })
+			n.canPark && p(lu, { one: n })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var em = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, tm = R(em());
-addEventListener("hashchange", () => tm.value = em());
-function nm({ desk: e, session: t }) {
-	U(() => oe(() => e.socket.lastReceivedAt), [e]);
-	let n = P(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
-	return F("div", {
+var im = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, am = E(im());
+addEventListener("hashchange", () => am.value = im());
+function om({ desk: e, session: t }) {
+	i(() => d(() => e.socket.lastReceivedAt), [e]);
+	let n = f(!1), { value: r } = e.current, a = e.offers.value.find((e) => e.session === t);
+	return p("div", {
 		class: "staff desk embedded",
 		children: [
-			F("main", { children: [r && !i ? F("div", {
+			p("main", { children: [r && !a ? p("div", {
 				class: "panel",
 				"data-phase": r.facts.value.phase,
 				"data-session": t,
-				children: [F(_d, {
+				children: [p(rf, {
 					desk: e,
 					one: r,
 					onPerson: () => n.value = !n.value
-				}), F(_p, {
+				}), p(rm, {
 					desk: e,
 					one: r,
 					isOpen: n.value,
 					onClose: () => n.value = !1
 				})]
-			}) : F("section", {
+			}) : p("section", {
 				class: "sheet wide",
-				"aria-label": G("empty.title"),
-				children: F("div", {
+				"aria-label": U("empty.title"),
+				children: p("div", {
 					class: "empty",
-					children: i ? F("ul", {
-						"aria-label": G("offer.title"),
-						children: F(so, {
-							offer: i,
+					children: a ? p("ul", {
+						"aria-label": U("offer.title"),
+						children: p(uo, {
+							offer: a,
 							rings: !0,
-							onAccept: () => e.accept(i),
-							onDecline: () => e.decline(i)
+							onAccept: () => e.accept(a),
+							onDecline: () => e.decline(a)
 						})
-					}) : F("p", {
+					}) : p("p", {
 						role: "status",
-						children: G("embedded.notYours")
+						children: U("embedded.notYours")
 					})
 				})
-			}), F(ip, { desk: e })] }),
-			F(rp, { desk: e }),
-			F("footer", {
-				class: `status ${mn.value ? "" : "lost"}`,
+			}), p(cp, { desk: e })] }),
+			p(sp, { desk: e }),
+			p("footer", {
+				class: `status ${fe.value ? "" : "lost"}`,
 				children: [
-					F("h1", {
+					p("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					F("span", { class: "grow" }),
-					F(un, { state: e.socket.state.value })
+					p("span", { class: "grow" }),
+					p(mn, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function rm({ desk: e }) {
-	let t = ce.value.filter(({ personal: e, own: t }) => e && !t);
-	return F(i, { children: [e.workbins.listings.value.map((t) => F(im, {
+function sm({ desk: e }) {
+	let t = g.value.filter(({ personal: e, own: t }) => e && !t);
+	return p(P, { children: [e.workbins.listings.value.map((t) => p(cm, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && F("select", {
+	}, t.workbin)), t.length > 0 && p("select", {
 		class: "field colleague-workbin",
-		"aria-label": G("workbin.colleague"),
+		"aria-label": U("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [F("option", {
+		children: [p("option", {
 			value: "",
-			children: G("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => F("option", {
+			children: U("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => p("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function im({ desk: e, listing: t }) {
-	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
-	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let o = a(n);
-	return F("section", {
+function cm({ desk: e, listing: n }) {
+	let { workbin: r, hasMore: i } = n, a = n.entries.filter(({ session: t }) => !e.isActive(t));
+	if (a.length === 0 && r !== e.workbins.colleague.value) return null;
+	let o = he(r);
+	return p("section", {
 		class: "workbin",
 		"aria-label": o,
 		children: [
-			F("h2", { children: [
-				F("b", { children: o }),
+			p("h2", { children: [
+				p("b", { children: o }),
 				" ",
-				i.length,
-				r && "+",
+				a.length,
+				i && "+",
 				" ",
-				F("span", { children: G("workbin.order") })
+				p("span", { children: U("workbin.order") })
 			] }),
-			F("ul", { children: i.map((t) => F(am, {
+			p("ul", { children: a.map((t) => p(lm, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r && F(B, {
+			i && p(t, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => e.workbins.showMore(n),
-				children: G("workbin.more")
+				onClick: () => e.workbins.showMore(r),
+				children: U("workbin.more")
 			})
 		]
 	});
 }
-function am({ desk: e, entry: t }) {
-	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = K(r), c = e.preview.value?.session === n;
-	return F("li", {
+function lm({ desk: e, entry: n }) {
+	let { session: r, nick: i, due: a, unread: o, head: s } = n, l = W(i), u = e.preview.value?.session === r;
+	return p("li", {
 		class: "takeable",
-		children: [F("button", {
+		children: [p("button", {
 			type: "button",
-			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
-			"aria-current": c ? "true" : void 0,
-			onClick: () => e.showPreview(t),
+			class: `line brief ${o ? "unread" : ""} ${u ? "here" : ""}`,
+			"aria-current": u ? "true" : void 0,
+			onClick: () => e.showPreview(n),
 			children: [
-				F(pn, {}),
-				F("span", {
+				p(cr, {}),
+				p("span", {
 					class: "name",
 					children: [
-						F("b", {
+						p("b", {
 							class: "cut",
 							dir: "auto",
-							children: s
+							children: l
 						}),
-						a && F("span", {
+						o && p("span", {
 							class: "count",
-							children: G("workbin.unread")
+							children: U("workbin.unread")
 						}),
-						F(W, {
-							channel: o.channel,
+						p(H, {
+							channel: s.channel,
 							bare: !0
 						})
 					]
 				}),
-				F("span", {
+				p("span", {
 					class: "time",
-					children: H(i, d.value)
+					children: I(a, c.value)
 				})
 			]
-		}), F(B, {
+		}), p(t, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("workbin.resumeWhom", { name: s }),
-			disabled: e.pulling.value.has(n),
-			onClick: () => void e.pull(n),
-			children: G("workbin.resume")
+			"aria-label": U("workbin.resumeWhom", { name: l }),
+			disabled: e.pulling.value.has(r),
+			onClick: () => void e.pull(r),
+			children: U("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var om = [
+var Q = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function sm({ phase: e, since: t }) {
+function um({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var cm = {
-	waiting: (e, t) => lm(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => lm(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => lm(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => lm(t.doneAt, e.doneAt)
-}, lm = (e, t) => e < t ? -1 : +(e > t);
-function um(e) {
-	let t = (t) => e.filter(({ facts: e }) => sm(e) === t).sort((e, n) => cm[t](e.facts, n.facts)).map(({ session: e }) => e);
+var dm = {
+	waiting: (e, t) => $(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => $(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => $(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => $(t.doneAt, e.doneAt)
+}, $ = (e, t) => e < t ? -1 : +(e > t);
+function fm(e) {
+	let t = (t) => e.filter(({ facts: e }) => um(e) === t).sort((e, n) => dm[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3148,15 +3165,15 @@ function um(e) {
 		finished: t("finished")
 	};
 }
-function dm(e) {
+function pm(e) {
 	let t;
-	return V(() => {
+	return n(() => {
 		let n = e();
-		return t = t && om.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && Q.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function fm(e, t) {
-	let n = new Set(om.flatMap((e) => t[e])), r = new Set(om.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function mm(e, t) {
+	let n = new Set(Q.flatMap((e) => t[e])), r = new Set(Q.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3165,150 +3182,150 @@ function fm(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var pm = 300;
-function mm({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = K(i), m = e.model.typists.value.has(l), h = a?.by === e.facts.value.customer, g = O(() => !a || h ? a?.text ?? "" : _i(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? G("line.writes") : s === "taking" ? G("line.taking") : g), y = F("span", {
+var hm = 300;
+function gm({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, f = W(i), m = e.model.typists.value.has(c), h = a?.by === e.facts.value.customer, g = O(() => !a || h ? a?.text ?? "" : na(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? U("line.writes") : s === "taking" ? U("line.taking") : g), y = p("span", {
 		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && F("b", {
+		children: [_ && p("b", {
 			class: "draft",
-			children: [G("line.draft"), " "]
+			children: [U("line.draft"), " "]
 		}), v]
-	}), b = o && !n ? c(o) : 0, x = uo(e.facts.value);
-	return F("li", { children: F("button", {
+	}), b = o && !n ? A(o) : 0, x = mo(e.facts.value);
+	return p("li", { children: p("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${x || b >= pm ? "hot" : b >= pm * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${x || b >= hm ? "hot" : b >= hm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": x ? 1 : b / pm },
+		style: { "--t": x ? 1 : b / hm },
 		onClick: () => r(e.session),
 		children: [
-			F(ii, { channel: d }),
-			F("span", {
+			p(dr, { channel: u }),
+			p("span", {
 				class: "name",
 				children: [
-					F("b", {
+					p("b", {
 						class: "cut",
 						dir: "auto",
-						children: p
+						children: f
 					}),
-					f > 0 && F("span", {
+					d > 0 && p("span", {
 						class: "count",
-						children: [f, F("span", {
+						children: [d, p("span", {
 							class: "unseen",
-							children: [" ", G("line.unread", { count: f })]
+							children: [" ", U("line.unread", { count: d })]
 						})]
 					}),
-					F(W, {
-						channel: d,
+					p(H, {
+						channel: u,
 						bare: !0
 					}),
-					x && F("span", {
+					x && p("span", {
 						class: "overdue",
-						children: G("line.overdue")
+						children: U("line.overdue")
 					}),
-					u && F("span", {
-						class: `invited ${u}`,
-						children: G(`invite.${u}`)
+					l && p("span", {
+						class: `invited ${l}`,
+						children: U(`invite.${l}`)
 					}),
 					n && y
 				]
 			}),
-			F("span", {
+			p("span", {
 				class: "time",
-				children: o && !n ? L(b) : a && F(hm, { at: a.at })
+				children: o && !n ? V(b) : a && p(_m, { at: a.at })
 			}),
 			!n && y
 		]
 	}) });
 }
-function hm({ at: e }) {
-	let t = Math.floor(c(e) / 60);
-	return t < 1 ? F(i, { children: G("line.now") }) : t < 60 ? F(i, { children: G("line.minutes", { minutes: t }) }) : F(i, { children: it(e, d.value) === 0 ? lt(e) : gt(e, d.value) });
+function _m({ at: e }) {
+	let t = Math.floor(A(e) / 60);
+	return t < 1 ? p(P, { children: U("line.now") }) : t < 60 ? p(P, { children: U("line.minutes", { minutes: t }) }) : p(P, { children: pt(e, c.value) === 0 ? nt(e) : _n(e, c.value) });
 }
 // src/desk/list/Lines.tsx
-var gm = 8e3, _m = {
+var eh = 8e3, th = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function eh({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = rh(e), { value: o } = e.offers;
-	return F("aside", {
+function nh({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = ah(e), { value: o } = e.offers;
+	return p("aside", {
 		class: "lines",
-		"aria-label": G("list.title"),
+		"aria-label": U("list.title"),
 		children: [
-			F("h1", {
+			p("h1", {
 				class: "unseen",
-				children: G("list.title")
+				children: U("list.title")
 			}),
-			F(uc, {
+			p(mc, {
 				desk: e,
 				onCommands: t
 			}),
-			F("p", {
+			p("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && Y(o[0], "notify.offer")
+				children: o[0] && q(o[0], "notify.offer")
 			}),
-			F(th, { desk: e }),
-			F(dc, { desk: e }),
-			F("ul", {
+			p(rh, { desk: e }),
+			p(hc, { desk: e }),
+			p("ul", {
 				class: "offers",
-				"aria-label": G("offer.title"),
-				children: o.map((t, n) => F(so, {
+				"aria-label": U("offer.title"),
+				children: o.map((t, n) => p(uo, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			F("div", {
+			p("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					om.map((t) => (t === "waiting" || r[t].length > 0) && F(nh, {
+					Q.map((t) => (t === "waiting" || r[t].length > 0) && p(ih, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					F(sl, { desk: e }),
-					F(rm, { desk: e })
+					p(dl, { desk: e }),
+					p(sm, { desk: e })
 				]
 			})
 		]
 	});
 }
-function th({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => G("sheet.overdue", { name: N(K(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => G("workbin.wrote", { name: N(K(e)) }))];
-	return F("p", {
+function rh({ desk: e }) {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(mo).map(({ nick: e }) => U("sheet.overdue", { name: o(W(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => U("workbin.wrote", { name: o(W(e)) }))];
+	return p("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function nh({ part: e, order: t, desk: n, onOpen: r }) {
+function ih({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return F("section", {
+	return p("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [F("h2", { children: [
-			F("b", {
+		children: [p("h2", { children: [
+			p("b", {
 				id: i,
-				children: G(`list.${e}`)
+				children: U(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && F("span", { children: G(_m[e]) })
-		] }), F("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && p("span", { children: U(th[e]) })
+		] }), p("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? F(mm, {
+			return i ? p(gm, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -3317,91 +3334,91 @@ function nh({ part: e, order: t, desk: n, onOpen: r }) {
 		}) })]
 	});
 }
-function rh(e) {
-	let t = P(!1), n = h(e.order.peek()), r = h(void 0), { value: i } = e.order;
-	n.current = t.value ? fm(n.current, i) : i;
-	let a = () => {
+function ah(e) {
+	let t = f(!1), n = v(e.order.peek()), r = v(void 0), { value: a } = e.order;
+	n.current = t.value ? mm(n.current, a) : a;
+	let o = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return U(() => a, []), {
+	return i(() => o, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, gm), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(o, eh), t.value = !0;
 		},
-		onRest: a
+		onRest: o
 	};
 }
 // src/desk/list/Status.tsx
-var ih = 2, ah = ({ frame: e }) => e.op === "send" || e.op === "note";
-function oh({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${N(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(ah).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ih);
-	return F(i, { children: [
-		t && F("span", { children: [
-			F("b", { children: n }),
+var oh = 2, sh = ({ frame: e }) => e.op === "send" || e.op === "note";
+function ch({ desk: e }) {
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${o(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(sh).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, oh);
+	return p(P, { children: [
+		t && p("span", { children: [
+			p("b", { children: n }),
 			" ",
-			G(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			U(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		r && F("span", {
+		r && p("span", {
 			class: "cut",
-			children: G("status.external", { names: r })
+			children: U("status.external", { names: r })
 		}),
-		o.map(({ queue: e, waiting: t, longest_since: n }) => F("span", { children: [
-			k(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => p("span", { children: [
+			j(e),
 			":",
 			" ",
-			t ? G("status.line", {
+			t ? U("status.line", {
 				count: t,
-				time: n ? L(c(n)) : ""
-			}) : G("status.nobody")
+				time: n ? V(A(n)) : ""
+			}) : U("status.nobody")
 		] }, e)),
-		!mn.value && F(i, { children: [a > 0 && F("span", { children: G("status.unsent", { count: a }) }), F("button", {
+		!fe.value && p(P, { children: [i > 0 && p("span", { children: U("status.unsent", { count: i }) }), p("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: G("status.try")
+			children: U("status.try")
 		})] }),
-		ds.value && $.value !== "off" && F("span", {
+		hs.value && Z.value !== "off" && p("span", {
 			class: "mute",
-			children: G("status.mute")
+			children: U("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
-function sh({ desk: e, entry: t }) {
-	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = K(i), u = s ? G("workbin.wrote", { name: N(l) }) : G("done.parked", { due: H(o) });
-	return F("section", {
+function lh({ desk: e, entry: n }) {
+	let r = e.workbins.find(n.session), { session: i, nick: a, service: s, due: c, unread: l, head: u } = r ?? n, d = W(a), f = l ? U("workbin.wrote", { name: o(d) }) : U("done.parked", { due: I(c) });
+	return p("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": G("sheet.title", { name: l }),
+		"aria-label": U("sheet.title", { name: d }),
 		children: [
-			F("header", { children: [
-				F("h2", {
+			p("header", { children: [
+				p("h2", {
 					class: "cut",
 					dir: "auto",
-					children: l
+					children: d
 				}),
-				F(W, { channel: c.channel }),
-				F("span", {
+				p(H, { channel: u.channel }),
+				p("span", {
 					class: "soft cut grow",
-					children: C(a)
+					children: w(s)
 				})
 			] }),
-			F(hu, { session: r }, c.last_activity),
-			F("div", {
+			p(td, { session: i }, u.last_activity),
+			p("div", {
 				class: "done row",
 				children: [
-					F("span", {
+					p("span", {
 						class: "grow",
-						children: n ? u : G("workbin.gone")
+						children: r ? f : U("workbin.gone")
 					}),
-					n && F(B, {
+					r && p(t, {
 						primary: !0,
-						disabled: e.pulling.value.has(r),
-						onClick: () => void e.pull(r),
-						children: G("workbin.resume")
+						disabled: e.pulling.value.has(i),
+						onClick: () => void e.pull(i),
+						children: U("workbin.resume")
 					}),
-					F(B, {
+					p(t, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: G("done.close")
+						children: U("done.close")
 					})
 				]
 			})
@@ -3409,73 +3426,73 @@ function sh({ desk: e, entry: t }) {
 	});
 }
 // src/desk/sheet/Empty.tsx
-function ch({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? ol(e)[0], [r] = e.offers.value;
-	return r ? F("section", {
+function uh({ desk: e }) {
+	let n = e.own.value?.state === "ready", r = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? ul(e)[0], [i] = e.offers.value;
+	return i ? p("section", {
 		class: "sheet wide",
-		"aria-label": G("empty.title"),
-		children: F("div", {
+		"aria-label": U("empty.title"),
+		children: p("div", {
 			class: "empty",
 			children: [
-				F(lh, {}),
-				F("h2", { children: Y(r, "title.offer") }),
-				F("p", { children: G("empty.offer", { key: J("accept") }) })
+				p(dh, {}),
+				p("h2", { children: q(i, "title.offer") }),
+				p("p", { children: U("empty.offer", { key: K("accept") }) })
 			]
 		})
-	}) : F("section", {
+	}) : p("section", {
 		class: "sheet wide",
-		"aria-label": G("empty.title"),
-		children: F("div", {
+		"aria-label": U("empty.title"),
+		children: p("div", {
 			class: "empty",
 			children: [
-				F(lh, {}),
-				F("h2", { children: G(n ? "empty.some" : "empty.nobody") }),
-				F("p", { children: G(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && F(B, {
+				p(dh, {}),
+				p("h2", { children: U(r ? "empty.some" : "empty.nobody") }),
+				p("p", { children: U(n ? "empty.ready" : "empty.notReady") }),
+				!n && e.own.value && p(t, {
 					primary: !0,
 					onClick: () => {
-						ic(), e.go("ready");
+						cc(), e.go("ready");
 					},
-					children: G("own.go")
+					children: U("own.go")
 				})
 			]
 		})
 	});
 }
-var lh = () => F("svg", {
+var dh = () => p("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		F("path", {
+		p("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		F("path", {
+		p("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		F("path", {
+		p("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		F("path", {
+		p("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		F("path", {
+		p("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
-}), uh = 10, dh = 3e4, fh = [200, 2e3], ph = class {
+}), fh = 10, ph = 3e4, mh = [200, 2e3], hh = class {
 	constructor() {
-		j(this, "resource", new fn(() => this.read())), j(this, "listings", V(() => this.resource.data.value ?? [])), j(this, "unread", V(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), j(this, "colleague", R("")), j(this, "pages", new Map()), j(this, "timers", []), j(this, "poll", void 0);
+		e(this, "resource", new sr(() => this.read())), e(this, "listings", n(() => this.resource.data.value ?? [])), e(this, "unread", n(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), e(this, "colleague", E("")), e(this, "pages", new Map()), e(this, "timers", []), e(this, "poll", void 0);
 	}
 	start() {
-		this.poll = setInterval(() => document.hidden || void this.resource.load(), dh);
+		this.poll = setInterval(() => document.hidden || void this.resource.load(), ph);
 	}
 	stop() {
 		clearInterval(this.poll);
@@ -3484,7 +3501,7 @@ var lh = () => F("svg", {
 	}
 	refresh() {
 		for (let e of this.timers) clearTimeout(e);
-		this.timers = fh.map((e) => setTimeout(() => void this.resource.load(), e));
+		this.timers = mh.map((e) => setTimeout(() => void this.resource.load(), e));
 	}
 	find(e) {
 		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
@@ -3496,19 +3513,19 @@ var lh = () => F("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!r.peek()?.services.some((e) => e.async)) return [];
-		ce.value = (await b("GET /v1/workbins", {})).workbins;
-		let e = ce.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!B.peek()?.services.some((e) => e.async)) return [];
+		g.value = (await N("GET /v1/workbins", {})).workbins;
+		let e = g.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await b("GET /v1/workbins/{workbin}", {
+			let e = await N("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
-					limit: uh
+					limit: fh
 				}
 			});
 			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
@@ -3521,30 +3538,30 @@ var lh = () => F("svg", {
 	}
 };
 // src/desk/state/board.ts
-async function mh(e) {
-	await ee() && e.send({
+async function gh(e) {
+	await k() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
-var hh = class {
-	constructor(e, t, r) {
-		j(this, "session", void 0), j(this, "model", void 0), j(this, "facts", void 0), j(this, "unread", void 0), j(this, "to", R("all")), j(this, "fresh", R(void 0)), j(this, "past", R(null)), j(this, "dialog", R(null)), j(this, "store", void 0), j(this, "seen", R(0)), j(this, "next", lo), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
-			serverStarts: r,
+var _h = class {
+	constructor(t, r, i) {
+		e(this, "session", void 0), e(this, "model", void 0), e(this, "facts", void 0), e(this, "unread", void 0), e(this, "to", E("all")), e(this, "fresh", E(void 0)), e(this, "past", E(null)), e(this, "dialog", E(null)), e(this, "store", void 0), e(this, "seen", E(0)), e(this, "next", po), this.session = t, this.store = r.store, this.model = r.socket.open(t, {
+			serverStarts: i,
 			onEvent: (e) => {
-				this.next = fo(this.next, e, t.agent);
+				this.next = ho(this.next, e, r.agent);
 			}
-		}), this.facts = V(() => this.model.events.value.length ? this.next : lo), n(() => {
+		}), this.facts = n(() => this.model.events.value.length ? this.next : po), z(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = V(() => this.news().length);
+		}), this.unread = n(() => this.news().length);
 	}
 	draft(e) {
-		return mi(this.store, `session.${this.session}.draft.${e}`);
+		return _i(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3567,7 +3584,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return X(e) && g(e.service)?.async === !0;
+		return J(e) && y(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -3577,11 +3594,11 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, r = n(() => {
+		let t = this.lastShown, n = z(() => {
 			this.model.outbox.value;
-			let n = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || n.some(({ error: e }) => e);
-			!a && (i || n.length > 0) || queueMicrotask(() => {
-				r(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: t });
+			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
+			!a && (i || r.length > 0) || queueMicrotask(() => {
+				n(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: t });
 			});
 		});
 	}
@@ -3606,21 +3623,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || dt(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || _t(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
-}, gh = 2e3, _h = class {
+}, eg = 2e3, tg = class {
 	constructor() {
-		j(this, "all", R([])), j(this, "told", new Set());
+		e(this, "all", E([])), e(this, "told", new Set());
 	}
-	add(t) {
-		this.told.add(t.reservation);
-		let n = this.all.value.find(({ reservation: e }) => e === t.reservation), r = [...this.without(t.reservation), {
-			...t,
-			heard: n?.heard ?? e.now()
+	add(e) {
+		this.told.add(e.reservation);
+		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
+			...e,
+			heard: t?.heard ?? L.now()
 		}];
-		this.all.value = r.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(t.reservation), Date.parse(t.deadline) - e.now() + gh);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - L.now() + eg);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3628,42 +3645,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, gh);
+		}, eg);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, eg = 6048e5, tg = 3e4;
-function ng(e, t) {
+}, ng = 6048e5, rg = 3e4;
+function ig(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > eg && e.remove(t);
+			n[i] ??= r, r - n[i] > ng && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, tg);
+	}, rg);
 }
 // src/desk/state/desk.ts
-var rg = 10, ig = 3e3, ag = 300, og = class {
-	constructor(e, t = null) {
-		j(this, "agent", void 0), j(this, "socket", void 0), j(this, "store", void 0), j(this, "conversations", R(new Map())), j(this, "own", R(null)), j(this, "wanted", R(null)), j(this, "board", R(null)), j(this, "trouble", R("")), j(this, "tab", void 0), j(this, "chosen", R(null)), j(this, "current", V(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), j(this, "order", void 0), j(this, "offered", new _h()), j(this, "offers", this.offered.all), j(this, "workbins", new ph()), j(this, "preview", R(null)), j(this, "newMessage", R(null)), j(this, "pulling", R(new Set())), j(this, "since", Date.now()), j(this, "reading", void 0), j(this, "ends", []), j(this, "only", void 0), j(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new de("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new de("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new me(e, {
+var ag = 10, og = 3e3, sg = 300, cg = class {
+	constructor(t, r = null) {
+		e(this, "agent", void 0), e(this, "socket", void 0), e(this, "store", void 0), e(this, "conversations", E(new Map())), e(this, "own", E(null)), e(this, "wanted", E(null)), e(this, "board", E(null)), e(this, "trouble", E("")), e(this, "tab", void 0), e(this, "chosen", E(null)), e(this, "current", n(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), e(this, "order", void 0), e(this, "offered", new tg()), e(this, "offers", this.offered.all), e(this, "workbins", new hh()), e(this, "preview", E(null)), e(this, "newMessage", E(null)), e(this, "pulling", E(new Set())), e(this, "since", Date.now()), e(this, "reading", void 0), e(this, "ends", []), e(this, "only", void 0), e(this, "wantsToWrite", !1), this.only = r, this.agent = t.agent, this.store = new ge("localStorage", `holdfast.desk.${t.agent}.`), this.tab = new ge("sessionStorage", `holdfast.desk.${t.agent}.`), this.chosen.value = r ?? this.tab.get("chosen"), this.socket = new it(t, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = dm(() => um([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = pm(() => fm([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(n(() => this.tab.set("chosen", this.chosen.value)), n(() => this.keepFinished(this.order.value.finished)), n(() => this.read()), n(() => {
-			os.value && l(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(z(() => this.tab.set("chosen", this.chosen.value)), z(() => this.keepFinished(this.order.value.finished)), z(() => this.read()), z(() => {
+			us.value && ne(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ee()))), ng(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && k()))), ig(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3671,20 +3688,20 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return e.now();
+		return L.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > ig;
+		return Date.now() - this.since > og;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		ie(() => {
+		nn(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		ie(() => {
+		nn(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3696,12 +3713,12 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await w("POST /v1/sessions/{session}/pull", {
+				await dn("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: tn() }
+					body: { id: fn() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = nr(e);
+				this.trouble.value = ot(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3711,7 +3728,7 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = om.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = Q.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3733,22 +3750,22 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: tn(),
+			id: fn(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await w("POST /v1/agents/me/state", { body: n });
+			await dn("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof ue && (this.trouble.value = M(e.details));
+			e instanceof et && (this.trouble.value = a(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), ie(() => {
+		t.delete(e), nn(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3758,26 +3775,26 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && os.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), ag));
+		e && us.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), sg));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new hh(e, this, t);
+		let r = new _h(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let r = n(() => {
-			let n = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
-			(t.events.value.length !== 0 || n) && queueMicrotask(() => {
-				r(), n && (this.trouble.value = M(n.refusal ?? {}), t.withdraw(n), t.events.value.length === 0 && this.close(e));
+		let n = z(() => {
+			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
+			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
+				n(), r && (this.trouble.value = a(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), mh(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), gh(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), ig);
+		setTimeout(() => this.settle(e), og);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -3796,78 +3813,78 @@ var rg = 10, ig = 3e3, ag = 300, og = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, rg));
-		for (let t of e.slice(rg)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, ag));
+		for (let t of e.slice(ag)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function sg({ desk: e }) {
-	let t = P(null), n = P(!1), r = P(null), i = P(!1), a = P(!0), { value: o } = e.current, { value: s } = e.preview, c = O(() => ({
-		showCommands: () => t.value = t.value ? null : cf(e, c),
+function lg({ desk: e }) {
+	let t = f(null), n = f(!1), r = f(null), a = f(!1), o = f(!0), { value: s } = e.current, { value: c } = e.preview, l = O(() => ({
+		showCommands: () => t.value = t.value ? null : ff(e, l),
 		showKeys: () => n.value = !0,
-		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), l = ne((t) => {
-		e.choose(t), a.value = !1;
+		showPerson: (e) => a.value = e ?? !a.value
+	}), [e]), u = ae((t) => {
+		e.choose(t), o.value = !1;
 	}, [e]);
-	return U(() => {
+	return i(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ao(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), ff(r, e, c) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : co(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), gf(r, e, l) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), U(() => {
-		i.value = !1, a.value = o === null && s === null;
-	}, [o, s]), F(tt, {
+	}, [e]), i(() => {
+		a.value = !1, o.value = s === null && c === null;
+	}, [s, c]), p(lt, {
 		page: "",
 		socket: e.socket,
-		status: F(oh, { desk: e }),
-		onKeys: c.showKeys,
+		status: p(ch, { desk: e }),
+		onKeys: l.showKeys,
 		class: "desk",
 		children: [
-			F("main", {
-				class: a.value ? "shows-list" : "",
+			p("main", {
+				class: o.value ? "shows-list" : "",
 				children: [
-					F(eh, {
+					p(nh, {
 						desk: e,
-						onCommands: c.showCommands,
-						onOpen: l
+						onCommands: l.showCommands,
+						onOpen: u
 					}),
-					o ? F("div", {
+					s ? p("div", {
 						class: "panel",
-						"data-phase": o.facts.value.phase,
-						"data-session": o.session,
-						children: [F(_d, {
+						"data-phase": s.facts.value.phase,
+						"data-session": s.session,
+						children: [p(rf, {
 							desk: e,
-							one: o,
-							onList: () => a.value = !0,
-							onPerson: () => c.showPerson()
-						}), F(_p, {
+							one: s,
+							onList: () => o.value = !0,
+							onPerson: () => l.showPerson()
+						}), p(rm, {
 							desk: e,
-							one: o,
-							isOpen: i.value,
-							onClose: () => i.value = !1
+							one: s,
+							isOpen: a.value,
+							onClose: () => a.value = !1
 						})]
-					}, o.session) : s ? F(sh, {
+					}, s.session) : c ? p(lh, {
 						desk: e,
-						entry: s
-					}, s.session) : F(ch, { desk: e }),
-					F(ip, { desk: e })
+						entry: c
+					}, c.session) : p(uh, { desk: e }),
+					p(cp, { desk: e })
 				]
 			}),
-			t.value && F(np, {
+			t.value && p(op, {
 				all: t.value,
-				customer: o?.facts.value.nick ?? "",
+				customer: s?.facts.value.nick ?? "",
 				onContact: (e) => {
-					e.contact_id === o?.facts.value.link?.contact_id ? c.showPerson(!0) : r.value = e;
+					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : r.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && F(fi, {
+			r.value && p(pi, {
 				summary: r.value,
-				conversation: o && e.isActive(o.session) ? {
-					session: o.session,
-					name: K(o.facts.value.nick)
+				conversation: s && e.isActive(s.session) ? {
+					session: s.session,
+					name: W(s.facts.value.nick)
 				} : void 0,
-				actions: F(cr, {
+				actions: p(gr, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3876,31 +3893,31 @@ function sg({ desk: e }) {
 						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${ht("history")}?session=${e}`),
+				onOpen: ({ session: e }) => window.open(`${rn("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
-			F(rp, { desk: e }),
-			n.value && F(gf, { onClose: () => n.value = !1 })
+			p(sp, { desk: e }),
+			n.value && p(np, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var cg = document.getElementById("page");
-await hn(navigator.languages, an), cg && se(F(
+var ug = document.getElementById("page");
+await pe(navigator.languages, hn), ug && h(p(
 	// src/desk/Page.tsx
 	function() {
-		let e = v.value?.agent, { value: t } = tm, n = O(() => v.value ? new og(v.value, t) : null, [e, t]);
-		return U(() => {
+		let e = S.value?.agent, { value: t } = am, n = O(() => S.value ? new cg(S.value, t) : null, [e, t]);
+		return i(() => {
 			if (!n) return;
 			n.start();
-			let e = t ? void 0 : ac(n);
+			let e = t ? void 0 : lc(n);
 			return () => {
 				e?.(), n.stop();
 			};
-		}, [n]), n ? t ? F(nm, {
+		}, [n]), n ? t ? p(om, {
 			desk: n,
 			session: t
-		}, t) : F(sg, { desk: n }, e) : F(rn, {});
+		}, t) : p(lg, { desk: n }, e) : p(sn, {});
 	},
 	{}
-), cg);
+), ug);

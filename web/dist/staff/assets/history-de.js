@@ -58,6 +58,7 @@ var e = {
 	"sheet.choose": "Wählen Sie ein Gespräch, um es hier zu lesen.",
 	"sheet.loads": "Wird geöffnet",
 	"sheet.gone": "Dieses Gespräch gibt es nicht, oder es gehört nicht zu Ihren Bereichen.",
+	"sheet.erased": "Dieses Gespräch wurde gelöscht. Seine Nachrichten und Dateien existieren nicht mehr.",
 	"sheet.silent": "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	"sheet.again": "Noch einmal",
 	"sheet.back": "Zurück zur Liste",

@@ -1,9 +1,10 @@
-import { A as e, At as t, Bn as n, Cn as r, Dt as i, En as a, Et as o, Fn as s, G as c, Gt as l, Ht as u, It as d, Jt as f, K as p, Mn as m, Mt as h, Nt as g, Pt as _, Qt as v, Sn as y, Tn as b, Tt as x, U as ee, Vn as te, Wt as S, Xt as C, Yt as ne, Zt as re, a as ie, bn as ae, c as oe, cn as se, dn as ce, dt as le, f as w, fn as T, ft as ue, gn as E, h as de, i as D, in as et, jn as O, jt as k, k as A, kt as tt, ln as j, lt as nt, o as rt, on as it, ot as M, pn as at, r as N, rn as ot, tn as st, tt as ct, un as lt, wn as ut, x as dt, xn as en, zn as P, zt as F } from "./shared.js";
-import { c as tn, l as nn, o as rn, s as an, t as I } from "./contacts.js";
-import { a as on, b as sn, r as cn, t as ln } from "./talk.js";
-import { d as un, i as dn, t as er, v as tr } from "./channels.js";
+import { $t as e, A as t, At as n, Bn as r, Bt as i, Cn as a, Dn as o, Dt as s, En as c, Et as l, Ft as u, Gt as d, Hn as f, In as p, K as m, Kt as h, Lt as g, Mn as _, Mt as v, Nn as y, Nt as ee, Ot as te, Pt as b, Qt as ne, S as re, Sn as ie, Tn as ae, Ut as x, Vn as S, W as oe, Xt as se, Yt as ce, Zt as C, _n as w, a as le, an as ue, c as de, dn as et, f as T, fn as tt, ft as E, h as nt, i as D, in as rt, j as O, jt as k, ln as it, mn as at, nn as ot, nt as st, o as ct, pn as A, pt as lt, q as ut, r as j, sn as dt, st as M, un as N, ut as en, wn as P, xn as tn } from "./shared.js";
+import { c as F, f as nn, i as rn, t as an, y as on } from "./channels.js";
+import { a as sn, s as cn, t as I } from "./contacts.js";
+import { n as ln, r as un, t as dn } from "./labels.js";
+import { a as er, b as tr, r as nr, t as rr } from "./talk.js";
 // src/history/contribution.ts
-function nr(e, t, n) {
+function ir(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -11,19 +12,19 @@ function nr(e, t, n) {
 		denominator: i
 	};
 }
-function rr({ numerator: e, denominator: t = 1 }, n) {
-	let i = e / t;
-	if (!n || !Number.isFinite(i) || n === "count" && i === 1) return "";
-	if (n === "milliseconds") return T(Math.round(i / 1e3));
-	let a = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(r.value, {
-		style: a,
+function ar({ numerator: e, denominator: t = 1 }, n) {
+	let r = e / t;
+	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
+	if (n === "milliseconds") return A(Math.round(r / 1e3));
+	let i = n === "ratio" ? "percent" : "decimal";
+	return new Intl.NumberFormat(P.value, {
+		style: i,
 		maximumFractionDigits: 1
-	}).format(i);
+	}).format(r);
 }
-function ir(e, t) {
+function or(e, t) {
 	try {
-		return new Intl.DateTimeFormat(r.value, {
+		return new Intl.DateTimeFormat(P.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
 			timeZone: t
@@ -33,7 +34,7 @@ function ir(e, t) {
 	}
 }
 // src/history/i18n.ts
-var L = en({
+var L = ie({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -92,6 +93,7 @@ var L = en({
 	"sheet.choose": "Select a conversation to view its transcript.",
 	"sheet.loads": "Loading…",
 	"sheet.gone": "This conversation does not exist, or you do not have access to it.",
+	"sheet.erased": "This conversation was erased. Its messages and files no longer exist.",
 	"sheet.silent": "The server is not responding. Try again in a moment.",
 	"sheet.again": "Retry",
 	"sheet.back": "Back to list",
@@ -164,7 +166,7 @@ var L = en({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => ae(() => import("./history-de.js"), [], import.meta.url) }), ar = "system.sample", or = O(!1), sr = (e) => e.some((e) => e.type === "created" && ar in e.data || e.type === "data" && ar in e.set), cr = [
+}, { de: () => tn(() => import("./history-de.js"), [], import.meta.url) }), sr = "system.sample", cr = _(!1), lr = (e) => e.some((e) => e.type === "created" && sr in e.data || e.type === "data" && sr in e.set), ur = [
 	"agent",
 	"queue",
 	"service",
@@ -177,7 +179,7 @@ var L = en({
 		"from",
 		"to",
 		"contact",
-		...cr,
+		...ur,
 		"state",
 		"disposition"
 	],
@@ -197,56 +199,56 @@ var L = en({
 		"service_level",
 		"unit",
 		"bot",
-		...cr
+		...ur
 	]
-}, lr = [
+}, dr = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ur = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ei = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
 function V(e) {
 	let t = (t) => t === "tag" ? B(e) : [e[t] ?? ""].filter(Boolean);
 	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var dr = [
+var ti = [
 	"open",
 	"offline",
 	"closed"
-], H = /^\d{4}-\d{2}-\d{2}$/, ei = (e) => H.test(e);
-function ti(e, t = 0) {
+], H = /^\d{4}-\d{2}-\d{2}$/, ni = (e) => H.test(e);
+function ri(e, t = 0) {
 	if (!H.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ni(e) {
+function ii(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ri(e) {
+function ai(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ni(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${ii(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
 function U(e, t) {
-	let n = ti(t, +(e === "to"));
-	return n ? ri(n) : "";
+	let n = ri(t, +(e === "to"));
+	return n ? ai(n) : "";
 }
 function W(e, t) {
 	if (H.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ni(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : ii(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ii(e) {
+function oi(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function ai(e) {
+function si(e) {
 	let t = new URLSearchParams(), n = z(e) !== "figure";
 	for (let r of R[z(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = ii(i);
+				let [e, n] = oi(i);
 				t.set(`contact.${e}`, n);
 			} else n && H.test(i) && (r === "from" || r === "to") ? t.set(r, U(r, i)) : t.set(r, i);
 		}
@@ -257,59 +259,59 @@ function G({ from: e, to: t }) {
 	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(H.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var oi = 1e3, K = () => t.value && !k() ? "contact" : "q";
-function si() {
-	let e = s(null), t = K(), n = D.value[t] ?? "", r = t === "contact" ? "find" : z(D.value) === "items" ? "items" : "text";
-	P(() => {
-		e.current && e.current.value !== n && (e.current.value = n);
-	}, [n]);
-	let i = () => N({
-		[t]: e.current?.value.trim() ?? "",
+var ci = 1e3, K = () => k.value && !v() ? "contact" : "q";
+function li() {
+	let e = p(null), n = K(), i = D.value[n] ?? "", a = n === "contact" ? "find" : z(D.value) === "items" ? "items" : "text";
+	r(() => {
+		e.current && e.current.value !== i && (e.current.value = i);
+	}, [i]);
+	let o = () => j({
+		[n]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return x("form", {
+	return l("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), i();
+			e.preventDefault(), o();
 		},
 		children: [
-			x(ue, {}),
-			x("input", {
+			l(lt, {}),
+			l("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: oi,
-				"aria-label": L(`${r}.label`),
-				placeholder: L(`${r}.hint`),
+				maxLength: ci,
+				"aria-label": L(`${a}.label`),
+				placeholder: L(`${a}.hint`),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && n && i();
+					!e.value && i && o();
 				}
 			}),
-			x(A, {
+			l(t, {
 				type: "submit",
 				bare: !0,
 				small: !0,
 				children: L("find.go")
 			}),
-			t === "q" && x(ci, {})
+			n === "q" && l(ui, {})
 		]
 	});
 }
-function ci() {
-	return x(w, {
+function ui() {
+	return l(T, {
 		label: L("help.title"),
-		icon: ct,
+		icon: st,
 		form: !0,
 		class: "bare",
-		children: x("div", {
+		children: l("div", {
 			class: "search-help",
-			children: [x("dl", { children: [
+			children: [l("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => x("div", { children: [x("dt", { children: x("code", { children: L(`help.${e}Example`) }) }), x("dd", { children: L(`help.${e}`) })] }, e)) }), x("p", {
+			].map((e) => l("div", { children: [l("dt", { children: l("code", { children: L(`help.${e}Example`) }) }), l("dd", { children: L(`help.${e}`) })] }, e)) }), l("p", {
 				class: "soft",
 				children: L("help.more")
 			})]
@@ -317,27 +319,27 @@ function ci() {
 	});
 }
 // src/history/finder/Chips.tsx
-var li = (e, t) => {
+var di = (e, t) => {
 	let n = W(e, t);
 	if (!n) return t;
-	let i = new Date(`${n}T12:00:00`), a = {
+	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
-		...i.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
+		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(r.value, a).format(i);
-}, ui = (e) => e === "web" ? L("filter.web") : tt(e);
-function di(e, t, n = "") {
+	return new Intl.DateTimeFormat(P.value, i).format(r);
+}, ea = (e) => e === "web" ? L("filter.web") : n(e);
+function ta(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return L(`filter.${e}Is`, { day: n && !ei(t) ? ir(t, n) : li(e, t) });
+		case "to": return L(`filter.${e}Is`, { day: n && !ni(t) ? or(t, n) : di(e, t) });
 		case "agent":
-		case "bot": return o(t);
-		case "queue": return g(t);
-		case "service": return d(t);
-		case "unit": return et(t);
-		case "channel": return ui(t);
-		case "tag": return F(t);
+		case "bot": return s(t);
+		case "queue": return b(t);
+		case "service": return g(t);
+		case "unit": return ue(t);
+		case "channel": return ea(t);
+		case "tag": return i(t);
 		case "state": return [
 			"new",
 			"open",
@@ -345,10 +347,10 @@ function di(e, t, n = "") {
 			"closed"
 		].includes(t) ? L(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = lr.find((e) => e === t);
+			let e = dr.find((e) => e === t);
 			return e ? L(`missed.${e}`) : t;
 		}
-		case "disposition": return _(t);
+		case "disposition": return u(t);
 		case "time": return t === "business" ? L("figure.business") : "";
 		case "metric":
 		case "part":
@@ -359,83 +361,83 @@ function di(e, t, n = "") {
 		case "zone": return t;
 	}
 }
-function ea() {
+function na() {
 	let e = V(D.value).filter(([e]) => e !== K());
-	return x(n, { children: e.map(([e, t]) => {
-		let n = di(e, t), r = L("filter.away", { filter: `${L(`filter.${e}`)} ${y(n)}` });
-		return x("button", {
+	return l(S, { children: e.map(([e, t]) => {
+		let n = ta(e, t), r = L("filter.away", { filter: `${L(`filter.${e}`)} ${a(n)}` });
+		return l("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": r,
 			title: r,
-			onClick: () => N(function(e, t, n) {
+			onClick: () => j(function(e, t, n) {
 				let r = t === "tag" ? B(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
 			}(D.value, e, t), { step: !0 }),
-			children: [x("span", {
+			children: [l("span", {
 				dir: "auto",
 				children: n
-			}), x(ee, { size: "small" })]
+			}), l(oe, { size: "small" })]
 		}, `${e} ${t}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function ta({ text: e }) {
-	let { contacts: t } = rn(e), r = b(null), i = () => r.value = null;
-	return x(n, { children: [t.length > 0 && x("ul", {
+function ra({ text: e }) {
+	let { contacts: t } = cn(e), n = c(null), r = () => n.value = null;
+	return l(S, { children: [t.length > 0 && l("ul", {
 		class: "contact-hits",
 		"aria-label": L("contacts.title"),
-		children: t.map((e) => x("li", { children: x("button", {
+		children: t.map((e) => l("li", { children: l("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => r.value = e,
+			onClick: () => n.value = e,
 			children: [
-				x(M, {}),
-				x("b", {
+				l(M, {}),
+				l("b", {
 					class: "cut",
 					dir: "auto",
-					children: tn(e)
+					children: ln(e)
 				}),
-				x("span", {
+				l("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: an(e)
+					children: dn(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), r.value && x(I, {
-		summary: r.value,
+	}), n.value && l(I, {
+		summary: n.value,
 		onOpen: ({ session: e }) => {
-			i(), N({ session: e }, { step: !0 });
+			r(), j({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: r
 	})] });
 }
 // src/history/finder/Figure.tsx
-function na() {
+function ia() {
 	let e = D.value;
-	return x(n, { children: [x("header", {
+	return l(S, { children: [l("header", {
 		class: "figure-heading",
-		children: [x("div", {
+		children: [l("div", {
 			class: "grow",
-			children: [x("p", {
+			children: [l("p", {
 				class: "small-text soft",
 				children: L("figure.title")
-			}), x("h2", {
+			}), l("h2", {
 				dir: "auto",
-				children: e.label ?? et(e.metric ?? "")
+				children: e.label ?? ue(e.metric ?? "")
 			})]
-		}), x(A, {
+		}), l(t, {
 			small: !0,
-			onClick: () => N(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
+			onClick: () => j(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
 			children: L("figure.leave")
 		})]
-	}), x("ul", {
+	}), l("ul", {
 		class: "chips",
 		"aria-label": L("figure.filters"),
 		children: V(e).map(([t, n]) => {
-			let r = di(t, n, e.zone);
-			return r && x("li", {
+			let r = ta(t, n, e.zone);
+			return r && l("li", {
 				class: "chip",
 				dir: "auto",
 				children: r
@@ -444,7 +446,7 @@ function na() {
 	})] });
 }
 // src/history/finder/Filters.tsx
-var ra = [
+var aa = [
 	"contact",
 	"queue",
 	"service",
@@ -452,72 +454,72 @@ var ra = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], ia = 8;
-function aa() {
-	return x(w, {
+], oa = 8;
+function sa() {
+	return l(T, {
 		label: L("filter.add"),
-		icon: nt,
+		icon: en,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: x(oa, { held: D.value }, JSON.stringify(D.value))
+		children: l(ca, { held: D.value }, JSON.stringify(D.value))
 	});
 }
-function oa({ held: n }) {
-	let r = b(n.agent ? o(n.agent) : ""), i = b(""), a = (t.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function ca({ held: e }) {
+	let n = c(e.agent ? s(e.agent) : ""), r = c(""), i = (k.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = z(n) === "items", c = (e) => {
-		let t = new FormData(e), r = (e) => String(t.get(e) ?? "").trim(), o = r("agent"), c = on(a, o);
-		if (o && a.length && !c) {
-			i.value = L("filter.unknown", { name: y(o) });
+	})), o = z(e) === "items", u = (t) => {
+		let n = new FormData(t), s = (e) => String(n.get(e) ?? "").trim(), c = s("agent"), l = er(i, c);
+		if (c && i.length && !l) {
+			r.value = L("filter.unknown", { name: a(c) });
 			return;
 		}
-		e.closest("[popover]")?.hidePopover();
-		let l = ra.filter((e) => t.has(e)).map((e) => [e, r(e)]);
-		N({
-			...Object.fromEntries(l),
-			from: U("from", r("from")),
-			to: U("to", r("to")),
-			...s ? {} : { agent: c?.value ?? o },
-			tag: [...B(n), r("tag")].filter(Boolean).join(","),
+		t.closest("[popover]")?.hidePopover();
+		let u = aa.filter((e) => n.has(e)).map((e) => [e, s(e)]);
+		j({
+			...Object.fromEntries(u),
+			from: U("from", s("from")),
+			to: U("to", s("to")),
+			...o ? {} : { agent: l?.value ?? c },
+			tag: [...B(e), s("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return x("form", {
+	return l("form", {
 		"aria-label": L("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), c(e.currentTarget);
+			e.preventDefault(), u(e.currentTarget);
 		},
 		children: [
-			x("div", {
+			l("div", {
 				class: "two",
-				children: [x(e, {
+				children: [l(O, {
 					label: L("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: W("from", n.from ?? "")
-				}), x(e, {
+					defaultValue: W("from", e.from ?? "")
+				}), l(O, {
 					label: L("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: W("to", n.to ?? "")
+					defaultValue: W("to", e.to ?? "")
 				})]
 			}),
-			!s && K() === "q" && x(e, {
+			!o && K() === "q" && l(O, {
 				label: L("filter.contact"),
 				hint: L("find.hint"),
 				name: "contact",
-				defaultValue: n.contact ?? ""
+				defaultValue: e.contact ?? ""
 			}),
-			!s && S.value && x(ca, {
-				agents: a,
-				text: r,
-				trouble: i
+			!o && d.value && l(ua, {
+				agents: i,
+				text: n,
+				trouble: r
 			}),
-			!s && x(sa, { held: n }),
-			x(A, {
+			!o && l(la, { held: e }),
+			l(t, {
 				type: "submit",
 				primary: !0,
 				children: L("filter.go")
@@ -525,57 +527,57 @@ function oa({ held: n }) {
 		]
 	});
 }
-function sa({ held: e }) {
-	let r = t.value, a = [...new Set(r?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), o = ["web", ...(r?.channels ?? []).map(({ channel: e }) => e)], s = B(e), c = s.length < ia ? i().filter((e) => !s.includes(e)) : [], l = L("filter.any");
-	return x("div", {
+function la({ held: e }) {
+	let t = k.value, n = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), r = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = B(e), o = a.length < oa ? te().filter((e) => !a.includes(e)) : [], s = L("filter.any");
+	return l("div", {
 		class: "two",
 		children: [
-			x(q, {
+			l(q, {
 				name: "queue",
 				held: e,
-				any: l,
-				all: r?.queues.map(({ queue: e }) => [e, g(e)])
+				any: s,
+				all: t?.queues.map(({ queue: e }) => [e, b(e)])
 			}),
-			x(q, {
+			l(q, {
 				name: "service",
 				held: e,
-				any: l,
-				all: r?.services.map(({ service: e }) => [e, d(e)])
+				any: s,
+				all: t?.services.map(({ service: e }) => [e, g(e)])
 			}),
-			x(q, {
+			l(q, {
 				name: "state",
 				held: e,
-				any: l,
-				all: dr.map((e) => [e, L(`state.${e}`)])
+				any: s,
+				all: ti.map((e) => [e, L(`state.${e}`)])
 			}),
-			x(q, {
+			l(q, {
 				name: "disposition",
 				held: e,
-				any: l,
-				all: a.length ? a.map((e) => [e, _(e)]) : void 0
+				any: s,
+				all: n.length ? n.map((e) => [e, u(e)]) : void 0
 			}),
-			k() && x(n, { children: [x(q, {
+			v() && l(S, { children: [l(q, {
 				name: "channel",
 				held: e,
-				any: l,
-				all: o.map((e) => [e, ui(e)])
-			}), x(q, {
+				any: s,
+				all: r.map((e) => [e, ea(e)])
+			}), l(q, {
 				name: "missed_deadline",
 				held: e,
-				any: l,
-				all: lr.map((e) => [e, L(`deadline.${e}`)])
+				any: s,
+				all: dr.map((e) => [e, L(`deadline.${e}`)])
 			})] }),
-			c.length > 0 && x(q, {
+			o.length > 0 && l(q, {
 				name: "tag",
 				held: {},
-				any: l,
-				all: c.map((e) => [e, F(e)])
+				any: s,
+				all: o.map((e) => [e, i(e)])
 			})
 		]
 	});
 }
-function ca({ agents: e, text: t, trouble: n }) {
-	return x(cn, {
+function ua({ agents: e, text: t, trouble: n }) {
+	return l(nr, {
 		name: "agent",
 		label: L("filter.agent"),
 		choices: e,
@@ -586,59 +588,59 @@ function ca({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function q({ name: t, held: n, any: r, all: i }) {
-	let a = n[t] ?? "", o = L(`filter.${t}`);
-	if (!i) return x(e, {
-		label: o,
-		name: t,
-		defaultValue: a
+function q({ name: e, held: t, any: n, all: r }) {
+	let i = t[e] ?? "", a = L(`filter.${e}`);
+	if (!r) return l(O, {
+		label: a,
+		name: e,
+		defaultValue: i
 	});
-	let s = i.map(([e = "", t = e]) => ({
+	let o = r.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return a && !s.some((e) => e.value === a) && s.push({
-		value: a,
-		label: a
-	}), x(e, {
-		label: o,
-		name: t,
-		choices: s,
-		emptyLabel: r,
-		value: a
-	}, s.length);
+	return i && !o.some((e) => e.value === i) && o.push({
+		value: i,
+		label: i
+	}), l(O, {
+		label: a,
+		name: e,
+		choices: o,
+		emptyLabel: n,
+		value: i
+	}, o.length);
 }
 // src/history/opening.ts
-var la = 20, ua = 5, da = 3, eo = 200;
-function to(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = dn(e).events.find((e) => de(e) && t.some(({ party: t }) => t === e.by)), r = ((n && de(n)) ?? "").slice(0, eo);
+var da = 20, eo = 5, to = 3, no = 200;
+function ro(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = rn(e).events.find((e) => nt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && nt(n)) ?? "").slice(0, no);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
-		isSample: sr(e)
+		isSample: lr(e)
 	};
 }
-async function no(e, t) {
+async function io(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < ua && t(); r += 1) {
-		let t = await u("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < eo && t(); r += 1) {
+		let t = await x("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: la,
+				limit: da,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || to(n).text) break;
+		if (n.push(...t.events), !t.more || ro(n).text) break;
 		i = t.next;
 	}
-	return to(n);
+	return ro(n);
 }
 var J = [];
 // src/history/finder/ResultLink.tsx
-function ro({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let a = D.value[e], o = ce(r, Date.now()) < 2, s = ur(D.value);
-	return x("li", { children: x("a", {
+function ao({ parameter: e, id: t, title: n, at: r, children: i }) {
+	let a = D.value[e], o = tt(r, Date.now()) < 2, s = ei(D.value);
+	return l("li", { children: l("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
 			...D.value,
@@ -646,199 +648,203 @@ function ro({ parameter: e, id: t, title: n, at: r, children: i }) {
 		})}`,
 		"aria-current": a === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), N({ [e]: t }, { step: !a }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), j({ [e]: t }, { step: !a }));
 		},
 		children: [
-			x("b", {
+			l("b", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			x("time", {
+			l("time", {
 				dateTime: r,
 				title: s || at(r),
-				children: s ? ir(r, s) : o ? `${j(r)}, ${E(r)}` : j(r)
+				children: s ? or(r, s) : o ? `${N(r)}, ${w(r)}` : N(r)
 			}),
 			i
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function io({ snippets: e }) {
-	return x(n, { children: e.map(({ parts: e }, t) => x("span", {
+function oo({ snippets: e }) {
+	return l(S, { children: e.map(({ parts: e }, t) => l("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, n) => t ? x("mark", { children: e }, n) : e)
+		children: e.map(({ text: e, match: t }, n) => t ? l("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var ao = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", oo = [
+var Y = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", so = [
 	"new",
 	"open",
 	"offline"
 ];
-function so({ head: e, contribution: t }) {
-	let { session: n, service: r, queue: i, agents: a, disposition: s, started: c, messages: l, state: u } = e, f = b(null);
-	P(() => {
+function co({ head: e, contribution: t }) {
+	let { session: n, service: i, queue: a, agents: o, disposition: d, started: f, messages: p, state: m } = e, h = c(null);
+	r(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < da ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => re(() => no(e, t))).catch(() => null);
+			let n = (J.length < to ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => ne(() => io(e, t))).catch(() => null);
 			return J.push(n), n;
 		}(n, () => e).then((t) => {
-			e && t && (f.value = t, t.isSample && (or.value = !0));
+			e && t && (h.value = t, t.isSample && (cr.value = !0));
 		}), () => {
 			e = !1;
 		};
-	}, [n, l]);
-	let p = i ? g(i) : d(r), m = s && _(s) || (oo.includes(u) ? L(`state.${u}`) : ""), h = ao(e, f.value?.nick) || L("finds.customer");
-	return x(ro, {
+	}, [
+		n,
+		p,
+		F.value
+	]);
+	let _ = a ? b(a) : g(i), v = d && u(d) || (so.includes(m) ? L(`state.${m}`) : ""), y = Y(e, h.value?.nick) || L("finds.customer");
+	return l(ao, {
 		parameter: "session",
 		id: n,
-		title: h,
-		at: c,
+		title: y,
+		at: f,
 		children: [
-			e.snippets?.length ? x(io, { snippets: e.snippets }) : x("span", {
+			e.snippets?.length ? l(oo, { snippets: e.snippets }) : l("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: f.value?.text
+				children: h.value?.text
 			}),
-			x("span", {
+			l("span", {
 				class: "cut",
 				children: [
-					x(tr, { channel: e.channel }),
+					l(on, { channel: e.channel }),
 					" ",
-					[p, a.map(o).join(", ")].filter(Boolean).join(", ")
+					[_, o.map(s).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			x("span", {
+			l("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? x("b", { children: t }) : m || L("finds.messages", { count: l })
+				children: t ? l("b", { children: t }) : v || L("finds.messages", { count: p })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function co({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return x(ro, {
+function lo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
+	return l(ao, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? x(io, { snippets: r }) : x("span", {
+			r.length > 0 ? l(oo, { snippets: r }) : l("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			x("span", {
+			l("span", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			x("span", {
+			l("span", {
 				class: "end",
-				children: nn(e.kind)
+				children: un(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var lo = 500, uo = 1e6, Y = O(null);
-async function X(e) {
+var uo = 500, es = 1e6, X = _(null);
+async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${l.peek()?.token ?? ""}` }, r = await fetch(new URL(e, st), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${h.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ot), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
 		if (r && r.status < 500 && r.status !== 429) throw new C(r.status, await r.json().catch(() => null));
 		if (t === 8) throw new C(r?.status ?? 0);
-		await ot(250 * 2 ** t);
+		await rt(250 * 2 ** t);
 	}
 }
-var es = (e) => X(`${e}&bom=true`).catch((t) => t instanceof C && !t.retryable ? X(e) : Promise.reject(t));
-function Z(e, t, n) {
+var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof C && !t.retryable ? Z(e) : Promise.reject(t));
+function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
 		href: r,
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var ts = (e) => e.slice(e.indexOf("\n") + 1), ns = (e) => e.split("\n").length - 1;
-async function rs(e, t) {
-	Y.value = { rows: 0 };
-	let n = ai(e);
-	n.set("limit", String(lo)), n.set("format", t);
+var ns = (e) => e.slice(e.indexOf("\n") + 1), rs = (e) => e.split("\n").length - 1;
+async function is(e, t) {
+	X.value = { rows: 0 };
+	let n = si(e);
+	n.set("limit", String(uo)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? es : X)(`v1/records?${n}`), o;
-			if (Y.value === null) return !1;
+			let a = await (i && t === "csv" ? ts : Z)(`v1/records?${n}`), o;
+			if (X.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : ts(t)), o = ns(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : ns(t)), o = rs(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (Y.value = { rows: Y.value.rows + o }, Y.value.rows >= uo) break;
+			if (X.value = { rows: X.value.rows + o }, X.value.rows >= es) break;
 		}
-		return t === "csv" ? Z(r, "text/csv;charset=utf-8", "conversations.csv") : Z([
+		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
 			"[\n",
 			r.join(",\n"),
 			"\n]\n"
 		], "application/json", "conversations.json"), !0;
 	} finally {
-		Y.value = null;
+		X.value = null;
 	}
 }
-async function is(e, t) {
-	let n = await X(`v1/records/${e}/transcript?format=${t}`);
-	Z([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
+async function as(e, t) {
+	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
+	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function as() {
-	let e = b(!1), t = (t) => {
-		e.value = !1, rs(D.value, t).catch(() => e.value = !0);
+function os() {
+	let e = c(!1), n = (t) => {
+		e.value = !1, is(D.value, t).catch(() => e.value = !0);
 	};
-	return Y.value ? x("span", {
+	return X.value ? l("span", {
 		class: "row",
 		role: "status",
-		children: [L("save.goes", { count: Y.value.rows }), x(A, {
+		children: [L("save.goes", { count: X.value.rows }), l(t, {
 			bare: !0,
 			small: !0,
-			onClick: () => Y.value = null,
+			onClick: () => X.value = null,
 			children: L("save.stop")
 		})]
-	}) : x(n, { children: [e.value && x("span", {
+	}) : l(S, { children: [e.value && l("span", {
 		role: "alert",
 		children: L("save.failed")
-	}), x(w, {
+	}), l(T, {
 		label: L("save.title"),
-		icon: p,
+		icon: ut,
 		worded: !0,
-		children: [x(A, {
+		children: [l(t, {
 			bare: !0,
-			onClick: () => t("csv"),
+			onClick: () => n("csv"),
 			children: L("save.csv")
-		}), x(A, {
+		}), l(t, {
 			bare: !0,
-			onClick: () => t("json"),
+			onClick: () => n("json"),
 			children: L("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
-function os() {
-	return x("fieldset", {
+function ss() {
+	return l("fieldset", {
 		class: "switch views",
-		children: [x("legend", {
+		children: [l("legend", {
 			class: "unseen",
 			children: L("view.title")
-		}), ["conversations", "items"].map((e) => x("label", { children: [x("input", {
+		}), ["conversations", "items"].map((e) => l("label", { children: [l("input", {
 			type: "radio",
 			name: "view",
 			checked: z(D.value) === e,
-			onChange: () => N({
+			onChange: () => j({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
@@ -847,134 +853,134 @@ function os() {
 	});
 }
 // src/history/finder/Finder.tsx
-function ss({ finds: e }) {
+function cs({ finds: e }) {
 	let t = !G(D.value), n = t ? e.results.value : [], r = z(D.value), i = function(e) {
-		let t = dt(async () => e ? u("GET /v1/statistics/metrics", {}) : null, e).data.value;
+		let t = re(async () => e ? x("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
 	}(D.value.metric ?? "");
-	return x("section", {
+	return l("section", {
 		class: "finder",
 		"aria-label": L("finds.title"),
 		children: [
-			x(r === "figure" ? na : cs, {}),
-			x("div", {
+			l(r === "figure" ? ia : ls, {}),
+			l("div", {
 				class: "count-line",
 				children: [
-					x("span", {
+					l("span", {
 						role: "status",
-						children: t && ls(e)
+						children: t && us(e)
 					}),
-					or.value && x("span", {
+					cr.value && l("span", {
 						class: "chip sample",
 						children: L("sample")
 					}),
-					n.length > 0 && r === "conversations" && x(as, {})
+					n.length > 0 && r === "conversations" && l(os, {})
 				]
 			}),
-			x("div", {
+			l("div", {
 				role: "status",
-				children: [e.completeFrom.value && x("p", {
+				children: [e.completeFrom.value && l("p", {
 					class: "notice",
-					children: L("finds.incomplete", { time: lt(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && x("p", {
+					children: L("finds.incomplete", { time: et(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && l("p", {
 					class: "notice",
 					children: L("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			x("div", {
+			l("div", {
 				class: "roll-list",
 				children: [
-					x(us, { finds: e }),
-					x("ul", { children: n.map((e) => "head" in e ? x(so, {
+					l(ds, { finds: e }),
+					l("ul", { children: n.map((e) => "head" in e ? l(co, {
 						head: e.head,
-						contribution: e.share && rr(e.share, i)
-					}, e.id) : x(co, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && x(ds, { finds: e })
+						contribution: e.share && ar(e.share, i)
+					}, e.id) : l(lo, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && l(ec, { finds: e })
 				]
 			})
 		]
 	});
 }
-function cs() {
-	let { q: e, contact: t } = D.value, r = z(D.value) === "items";
-	return x(n, { children: [
-		x(si, {}),
-		(r || k() && S.value) && x(os, {}),
-		k() && !r && x(ta, { text: t ?? e ?? "" }),
-		x("div", {
+function ls() {
+	let { q: e, contact: t } = D.value, n = z(D.value) === "items";
+	return l(S, { children: [
+		l(li, {}),
+		(n || v() && d.value) && l(ss, {}),
+		v() && !n && l(ra, { text: t ?? e ?? "" }),
+		l("div", {
 			class: "chips",
-			children: [x(ea, {}), x(aa, {})]
+			children: [l(na, {}), l(sa, {})]
 		})
 	] });
 }
-function ls({ state: e, results: t, total: n, isSlow: r }) {
+function us({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
 	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
 	return a === null ? L("finds.some", { count: i }) : L(z(D.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function us({ finds: e }) {
-	let t = z(D.value), n = V(D.value).length > 0, r = n && t !== "figure" && x(A, {
-		onClick: () => N(Object.fromEntries(R[t].map((e) => [e, ""])), { step: !0 }),
+function ds({ finds: e }) {
+	let n = z(D.value), r = V(D.value).length > 0, i = r && n !== "figure" && l(t, {
+		onClick: () => j(Object.fromEntries(R[n].map((e) => [e, ""])), { step: !0 }),
 		children: L("filter.allAway")
 	});
-	if (G(D.value)) return x(Q, {
+	if (G(D.value)) return l($, {
 		title: L("finds.backwards"),
 		how: L("finds.backwardsHow"),
-		more: r
+		more: i
 	});
 	if (e.state.value === "refused") {
-		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
-		if (i === "search_unavailable") {
-			let t = x(A, {
+		let { detail: n = "", title: r = "", code: o, field: s } = e.refusal.value ?? {};
+		if (o === "search_unavailable") {
+			let n = l(t, {
 				onClick: () => void e.reload(),
 				children: L("sheet.again")
 			});
-			return x(Q, {
+			return l($, {
 				title: L("finds.unavailable"),
 				how: L("finds.unavailableHow"),
-				more: t
+				more: n
 			});
 		}
-		let o = L("finds.refusedHow", { detail: y((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? L("finds.badText") : o;
-		return x(Q, {
+		let c = L("finds.refusedHow", { detail: a((n || r).replace(/\.$/, "")) }), u = o === "malformed_query" && s === "q" ? L("finds.badText") : c;
+		return l($, {
 			title: L("finds.refused"),
-			how: s,
-			more: r
+			how: u,
+			more: i
 		});
 	}
 	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : D.value.q ? "text.noneHow" : `${a}.${i}How`;
-	return x(Q, {
-		title: L(`${a}.${i}`),
-		how: L(o),
-		more: r
+	let o = r ? "none" : "empty", s = n === "items" ? "items" : "finds", c = n === "figure" ? "figure.noneHow" : D.value.q ? "text.noneHow" : `${s}.${o}How`;
+	return l($, {
+		title: L(`${s}.${o}`),
+		how: L(c),
+		more: i
 	});
 }
-function Q({ title: e, how: t, more: n }) {
-	return x("div", {
+function $({ title: e, how: t, more: n }) {
+	return l("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			x("p", { children: x("b", { children: e }) }),
-			x("p", { children: t }),
+			l("p", { children: l("b", { children: e }) }),
+			l("p", { children: t }),
 			n
 		]
 	});
 }
-function ds({ finds: e }) {
-	let t = s(null);
-	return P(() => {
-		if (!t.current) return;
-		let n = new IntersectionObserver(([t]) => {
+function ec({ finds: e }) {
+	let n = p(null);
+	return r(() => {
+		if (!n.current) return;
+		let t = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
-		return n.observe(t.current), () => n.disconnect();
-	}, []), x("div", {
-		ref: t,
+		return t.observe(n.current), () => t.disconnect();
+	}, []), l("div", {
+		ref: n,
 		class: "more",
-		children: x(A, {
+		children: l(t, {
 			bare: !0,
 			onClick: () => void e.more(),
 			children: L("finds.more")
@@ -982,10 +988,10 @@ function ds({ finds: e }) {
 	});
 }
 // src/history/results.ts
-var ec = 50, tc = 20;
-async function nc(e, t, n) {
+var tc = 50, nc = 20;
+async function rc(e, t, n) {
 	let r = {
-		limit: t.has("q") ? tc : ec,
+		limit: t.has("q") ? nc : tc,
 		...n ? { cursor: n } : {}
 	}, i = {
 		...Object.fromEntries(t),
@@ -993,7 +999,7 @@ async function nc(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await u("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await x("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -1003,7 +1009,7 @@ async function nc(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await u("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await x("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -1018,7 +1024,7 @@ async function nc(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await u("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await x("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1030,23 +1036,23 @@ async function nc(e, t, n) {
 		}
 	}
 }
-function rc(e, t, n) {
+function ic(e, t, n) {
 	let r = new Map(e.map((e) => [e.id, e]));
 	for (let e of t) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: nr(n, t.share, e.share)
+			share: ir(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
-	return n ? [...r.values()].sort((e, t) => ic(t) - ic(e)) : [...r.values()];
+	return n ? [...r.values()].sort((e, t) => ac(t) - ac(e)) : [...r.values()];
 }
-var ic = (e) => Date.parse("head" in e ? e.head.started : e.found.at), ac = class {
+var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = class {
 	constructor() {
-		v(this, "results", O([])), v(this, "state", O("asks")), v(this, "refusal", O(null)), v(this, "total", O(null)), v(this, "completeFrom", O("")), v(this, "unlisted", O(0)), v(this, "isSlow", O(!1)), v(this, "view", "conversations"), v(this, "asked", ""), v(this, "cursor", null), v(this, "turn", 0);
+		e(this, "results", _([])), e(this, "state", _("asks")), e(this, "refusal", _(null)), e(this, "total", _(null)), e(this, "completeFrom", _("")), e(this, "unlisted", _(0)), e(this, "isSlow", _(!1)), e(this, "view", "conversations"), e(this, "asked", ""), e(this, "cursor", null), e(this, "turn", 0);
 	}
 	async search(e) {
-		let [t, n] = [z(e), ai(e).toString()];
+		let [t, n] = [z(e), si(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1060,52 +1066,52 @@ var ic = (e) => Date.parse("head" in e ? e.head.started : e.found.at), ac = clas
 		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await re(() => nc(n, r, t), (t) => {
+			let i = await ne(() => rc(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
-			this.results.value = rc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+			this.results.value = ic(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
 			if (!(t instanceof C) || e !== this.turn) return;
-			t.status === 401 && f(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			t.status === 401 && ce(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, oc = "search-match", sc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, cc = /[\p{L}\p{M}]/u, lc = /\p{N}/u, uc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
-function dc(e = "", t = "") {
+}, sc = "search-match", cc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, lc = /[\p{L}\p{M}]/u, uc = /\p{N}/u, dc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
+function el(e = "", t = "") {
 	let n = (n) => n.test(e) && n.test(t);
-	return !sc.test(e + t) && (n(cc) || n(lc));
+	return !cc.test(e + t) && (n(lc) || n(uc));
 }
-function el(e, t) {
+function tl(e, t) {
 	let n = [];
 	for (let r = t ? e.indexOf(t) : -1; r >= 0; r = e.indexOf(t, r + t.length)) {
 		let i = r + t.length;
-		!dc(e[r - 1], e[r]) && !dc(e[i - 1], e[i]) && n.push([r, i]);
+		!el(e[r - 1], e[r]) && !el(e[i - 1], e[i]) && n.push([r, i]);
 	}
 	return n;
 }
-function tl(e, t) {
+function nl(e, t) {
 	let n = [], r = document.createTreeWalker(e, NodeFilter.SHOW_TEXT);
 	for (let e = r.nextNode(); e; e = r.nextNode()) {
 		if (e.parentElement?.closest(".at, .author")) continue;
 		let r = e.nodeValue ?? "";
-		for (let [i, a] of [...new Set(t)].flatMap((e) => el(r, e))) {
+		for (let [i, a] of [...new Set(t)].flatMap((e) => tl(r, e))) {
 			let t = new Range();
 			t.setStart(e, i), t.setEnd(e, a), n.push(t);
 		}
 	}
 	return n;
 }
-function $(e, t) {
-	P(() => {
+function rl(e, t) {
+	r(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of n.querySelectorAll(e)) for (let e of tl(i, t)) r.add(e);
-			CSS.highlights.set(oc, r);
+			for (let i of n.querySelectorAll(e)) for (let e of nl(i, t)) r.add(e);
+			CSS.highlights.set(sc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
@@ -1113,73 +1119,73 @@ function $(e, t) {
 			childList: !0,
 			subtree: !0
 		}), () => {
-			i.disconnect(), CSS.highlights.delete(oc);
+			i.disconnect(), CSS.highlights.delete(sc);
 		};
 	}, [e, t.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
-function nl({ found: e }) {
-	return x("section", {
+function il({ found: e }) {
+	return l("section", {
 		class: "sheet",
 		"aria-label": L("items.sheet"),
-		children: e ? x(rl, { found: e }, e.item.item_id) : x("div", {
+		children: e ? l(al, { found: e }, e.item.item_id) : l("div", {
 			class: "empty",
 			role: "status",
-			children: x("p", { children: L("items.choose") })
+			children: l("p", { children: L("items.choose") })
 		})
 	});
 }
-function rl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets: a } }) {
-	let o = b(!1), s = () => o.value = !1;
-	return $(".item-text", a.flatMap(uc)), x(n, { children: [
-		x("header", { children: [
-			x(A, {
+function al({ found: { item: e, at: n, contact_id: r, contact_name: i, snippets: a } }) {
+	let o = c(!1), s = () => o.value = !1;
+	return rl(".item-text", a.flatMap(dc)), l(S, { children: [
+		l("header", { children: [
+			l(t, {
 				bare: !0,
 				small: !0,
 				class: "back",
 				iconLabel: L("sheet.back"),
-				onClick: () => N({ item: "" }),
-				children: x(le, { class: "back-arrow" })
+				onClick: () => j({ item: "" }),
+				children: l(E, { class: "back-arrow" })
 			}),
-			x("h2", {
+			l("h2", {
 				class: "cut",
 				dir: "auto",
 				children: i || L("finds.customer")
 			}),
-			x("span", {
+			l("span", {
 				class: "soft cut grow",
 				children: [
-					nn(e.kind),
-					j(t),
-					E(t)
+					un(e.kind),
+					N(n),
+					w(n)
 				].join(", ")
 			}),
-			x(A, {
+			l(t, {
 				bare: !0,
 				icon: M,
 				onClick: () => o.value = !0,
 				children: L("contacts.open")
 			})
 		] }),
-		x("article", {
+		l("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [x("h3", {
+			children: [l("h3", {
 				dir: "auto",
 				children: e.title
-			}), x("p", {
+			}), l("p", {
 				dir: "auto",
-				children: x(sn, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: l(tr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		o.value && x(I, {
+		o.value && l(I, {
 			summary: {
 				contact_id: r,
 				names: i ? [i] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				s(), N({
+				s(), j({
 					tab: "",
 					item: "",
 					session: e
@@ -1190,93 +1196,93 @@ function rl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets:
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function il({ head: e, name: t }) {
-	let r = b(!1), i = () => r.value = !1;
-	return x(n, { children: [x(A, {
+function ol({ head: e, name: n }) {
+	let r = c(!1), i = () => r.value = !1;
+	return l(S, { children: [l(t, {
 		bare: !0,
 		icon: M,
 		onClick: () => r.value = !0,
 		children: L("contacts.open")
-	}), r.value && x(I, {
+	}), r.value && l(I, {
 		summary: {
 			contact_id: e.contact_id,
-			names: [t],
+			names: [n],
 			identifiers: []
 		},
-		actions: x(un, {
+		actions: l(nn, {
 			session: e.session,
-			name: t,
+			name: n,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			i(), N({ session: e }, { step: !0 });
+			i(), j({ session: e }, { step: !0 });
 		},
 		onClose: i
 	})] });
 }
 // src/history/sheet/Matches.tsx
-var al = [
+var sl = [
 	"message",
 	"note",
 	"notice"
 ];
-function ol(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = dt(async () => t ? u("GET /v1/records/{session}/matches", {
+function cl(e, t) {
+	let { session: n } = e, { seqs: i = [], words: a = [] } = re(async () => t ? x("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => al.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = b(0), c = o[s.value];
-	$([
+	}) : null, `${n} ${t}`).data.value ?? {}, o = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), s = i.filter((e) => o.has(e)), l = c(0), u = s[l.value];
+	rl([
 		"header h2",
 		".figures dd",
-		...o.map((e) => `[data-seq="${e}"]`)
-	].join(), i), P(() => {
-		s.value = 0;
-	}, [t]), P(() => {
-		let e = document.querySelector(`.sheet [data-seq="${c}"]`);
+		...s.map((e) => `[data-seq="${e}"]`)
+	].join(), a), r(() => {
+		l.value = 0;
+	}, [t]), r(() => {
+		let e = document.querySelector(`.sheet [data-seq="${u}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
-	}, [c]);
-	let l = (e) => s.value = (s.value + e + o.length) % o.length, [d = 1e400] = o, f = 2 * e.events.value.filter((e) => e.seq >= d).length;
+	}, [u]);
+	let d = (e) => l.value = (l.value + e + s.length) % s.length, [f = 1e400] = s, p = 2 * e.events.value.filter((e) => e.seq >= f).length;
 	return {
-		count: o.length,
-		index: s.value,
-		rows: f,
-		move: l
+		count: s.length,
+		index: l.value,
+		rows: p,
+		move: d
 	};
 }
-function sl({ steps: { count: e, index: t, move: n } }) {
-	return e === 0 ? null : x("div", {
+function ll({ steps: { count: e, index: n, move: r } }) {
+	return e === 0 ? null : l("div", {
 		class: "match-steps",
 		children: [
-			x("span", {
+			l("span", {
 				role: "status",
 				children: L("match.position", {
-					index: t + 1,
+					index: n + 1,
 					count: e
 				})
 			}),
-			x(A, {
+			l(t, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: c,
+				icon: m,
 				iconLabel: L("match.previous"),
 				disabled: e < 2,
-				onClick: () => n(-1)
+				onClick: () => r(-1)
 			}),
-			x(A, {
+			l(t, {
 				bare: !0,
 				small: !0,
-				icon: c,
+				icon: m,
 				iconLabel: L("match.next"),
 				disabled: e < 2,
-				onClick: () => n(1)
+				onClick: () => r(1)
 			})
 		]
 	});
 }
 // src/history/sheet/sum.ts
-var cl = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function ll(e) {
+var ul = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function dl(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -1296,180 +1302,183 @@ function ll(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = cl(n, r || o)), r && (t.talked = cl(r, o)), t;
+	return n && (t.waited = ul(n, r || o)), r && (t.talked = ul(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function ul({ session: e }) {
-	let t = b(null), n = b(null), r = b(0);
-	P(() => {
-		let r = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([u("GET /v1/records/{session}", { path: { session: e } }), ln(e)]).then(([e, n]) => {
-			r && (t.value = {
+function eu({ session: e }) {
+	let n = c(null), i = c(null), a = c(0);
+	r(() => {
+		let t = e !== "";
+		return i.value = null, n.peek()?.head.session !== e && (n.value = null), t && Promise.all([x("GET /v1/records/{session}", { path: { session: e } }), rr(e)]).then(([e, r]) => {
+			t && (n.value = {
 				head: e,
-				model: n,
+				model: r,
 				at: Date.now()
 			});
 		}, (e) => {
-			let t = !(e instanceof C) || e.retryable;
-			r && (n.value = t ? "silent" : "gone");
+			let r = !(e instanceof C) || e.retryable;
+			t && (i.value = r ? "silent" : e.code === "session_erased" ? "erased" : "gone", r || (n.value = null));
 		}), () => {
-			r = !1;
+			t = !1;
 		};
-	}, [e, r.value]);
-	let i = () => r.value += 1, { value: a } = t;
-	return x("section", {
+	}, [e, a.value]);
+	let o = () => a.value += 1, { value: s } = n;
+	return l("section", {
 		class: "sheet",
 		"aria-label": L("sheet.title"),
-		children: a ? x(dl, {
-			read: a,
-			onAgain: i
-		}, a.at) : x("div", {
+		children: s ? l(tu, {
+			read: s,
+			onAgain: o
+		}, s.at) : l("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && x(A, {
+				e && l(t, {
 					bare: !0,
 					class: "back",
-					onClick: () => N({ session: "" }),
+					onClick: () => j({ session: "" }),
 					children: L("sheet.back")
 				}),
-				x("p", { children: L(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && x(A, {
-					onClick: i,
+				l("p", { children: L(i.value ? `sheet.${i.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				i.value === "silent" && l(t, {
+					onClick: o,
 					children: L("sheet.again")
 				})
 			]
 		})
 	});
 }
-function dl({ read: { head: e, model: t, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: c, state: l } = e, u = ll(t.events.value), f = ao(e, u.nick) || L("finds.customer"), m = ol(t, D.value.q ?? ""), h = s ? g(s) : d(c);
-	return x(n, { children: [
-		x("header", { children: [
-			x(A, {
+function tu({ read: { head: e, model: n, at: r }, onAgain: i }) {
+	let { session: a, started: o, queue: s, service: c, state: u } = e, f = dl(n.events.value), p = Y(e, f.nick) || L("finds.customer"), m = cl(n, D.value.q ?? ""), h = s ? b(s) : g(c);
+	return l(S, { children: [
+		l("header", { children: [
+			l(t, {
 				bare: !0,
 				small: !0,
 				class: "back",
 				iconLabel: L("sheet.back"),
-				onClick: () => N({ session: "" }),
-				children: x(le, { class: "back-arrow" })
+				onClick: () => j({ session: "" }),
+				children: l(E, { class: "back-arrow" })
 			}),
-			x("h2", {
+			l("h2", {
 				class: "cut",
 				dir: "auto",
-				children: f
+				children: p
 			}),
-			x(tr, { channel: e.channel }),
-			x("span", {
+			l(on, { channel: e.channel }),
+			l("span", {
 				class: "soft cut grow",
 				children: [
 					h,
-					j(o),
-					E(o)
+					N(o),
+					w(o)
 				].join(", ")
 			}),
-			sr(t.events.value) && x("span", {
+			lr(n.events.value) && l("span", {
 				class: "chip sample",
 				children: L("sample")
 			}),
-			k() && S.value && x(il, {
+			v() && d.value && l(ol, {
 				head: e,
-				name: f
+				name: p
 			}),
-			x(w, {
+			l(sn, { of: { session: a } }),
+			l(T, {
 				label: L("save.title"),
-				icon: p,
+				icon: ut,
 				worded: !0,
-				children: ["json", "xml"].map((e) => x(A, {
+				children: ["json", "xml"].map((e) => l(t, {
 					bare: !0,
-					onClick: () => void is(a, e).catch(i),
+					onClick: () => void as(a, e).catch(i),
 					children: L("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		x(eu, {
+		l(nu, {
 			head: e,
-			all: u
+			all: f
 		}),
-		l !== "closed" && x("p", {
+		u !== "closed" && l("p", {
 			class: "notice",
-			children: [x("span", {
+			children: [l("span", {
 				class: "grow",
-				children: L("sheet.open", { time: se(r) })
-			}), x(A, {
+				children: L("sheet.open", { time: it(r) })
+			}), l(t, {
 				small: !0,
 				onClick: i,
 				children: L("sheet.reread")
 			})]
 		}),
-		x(sl, { steps: m }),
-		x(er, {
-			model: t,
+		l(ll, { steps: m }),
+		l(an, {
+			model: n,
 			pinned: m.rows
 		})
 	] });
 }
-function eu({ head: e, all: t }) {
-	let n = (e) => e.map((e) => y(o(e))).join(", "), r = t.coaches.length ? L("sum.coached", {
+function nu({ head: e, all: t }) {
+	let n = (e) => e.map((e) => a(s(e))).join(", "), r = t.coaches.length ? L("sum.coached", {
 		agents: n(t.agents),
 		coaches: n(t.coaches)
-	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
-		["sum.waited", t.waited === null ? "" : T(t.waited)],
-		["sum.talked", t.talked === null ? "" : T(t.talked)],
-		["sum.result", _(e.disposition ?? t.result)],
+	}) : n(t.agents), o = Object.entries(e.contact).filter(([e]) => e !== "name"), c = [
+		["sum.waited", t.waited === null ? "" : A(t.waited)],
+		["sum.talked", t.talked === null ? "" : A(t.talked)],
+		["sum.result", u(e.disposition ?? t.result)],
 		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(F).join(", ")],
-		["sum.person", i.map(([, e]) => y(e)).join(", ")]
+		["sum.tags", (e.tags ?? []).map(i).join(", ")],
+		["sum.person", o.map(([, e]) => a(e)).join(", ")]
 	];
-	return a.every(([, e]) => !e) ? null : x("dl", {
+	return c.every(([, e]) => !e) ? null : l("dl", {
 		class: "figures",
-		children: a.filter(([, e]) => e).map(([e, t]) => x("div", { children: [x("dt", { children: L(e) }), x("dd", {
+		children: c.filter(([, e]) => e).map(([e, t]) => l("div", { children: [l("dt", { children: L(e) }), l("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function tu({ who: e }) {
-	let t = m(() => new ie(e, {
-		store: new ne("sessionStorage", "holdfast.history."),
+function ru({ who: e }) {
+	let t = y(() => new le(e, {
+		store: new se("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void h()
-	}), []), n = m(() => new ac(), []);
-	P(() => (t.start(), () => t.stop()), []), a(() => {
+		onConnect: () => void ee()
+	}), []), n = y(() => new oc(), []);
+	r(() => (t.start(), () => t.stop()), []), o(() => {
 		G(D.value) || n.search(D.value);
-	});
-	let r = z(D.value) === "items", i = r ? "" : D.value.session ?? "", o = n.results.value.find(({ id: e }) => e === D.value.item), s = o && "found" in o ? o.found : void 0;
-	return x(oe, {
+	}), r(() => {
+		F.peek() && D.peek().q && n.reload();
+	}, [F.value]);
+	let i = z(D.value) === "items", a = i ? "" : D.value.session ?? "", s = n.results.value.find(({ id: e }) => e === D.value.item), c = s && "found" in s ? s.found : void 0;
+	return l(de, {
 		page: "history",
 		socket: t,
-		status: x("span", { children: nu() }),
-		children: x("main", {
-			class: `past ${i || s ? "reads" : ""}`,
+		status: l("span", { children: iu() }),
+		children: l("main", {
+			class: `past ${a || c ? "reads" : ""}`,
 			children: [
-				x("h1", {
+				l("h1", {
 					class: "unseen",
 					children: L("title")
 				}),
-				x(ss, { finds: n }),
-				r ? x(nl, { found: s }) : x(ul, { session: i })
+				l(cs, { finds: n }),
+				i ? l(il, { found: c }) : l(eu, { session: a })
 			]
 		})
 	});
 }
-function nu() {
-	let e = new Intl.DateTimeFormat(r.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), i = n === t ? t : `${n} (${t})`, a = ur(D.value);
-	return a && a !== n ? L("status.zones", {
-		list: a,
-		zone: i
-	}) : L("status.zone", { zone: i });
+function iu() {
+	let e = new Intl.DateTimeFormat(P.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ei(D.value);
+	return i && i !== n ? L("status.zones", {
+		list: i,
+		zone: r
+	}) : L("status.zone", { zone: r });
 }
 // src/history/main.tsx
-var ru = document.getElementById("page");
-await ut(navigator.languages, it), ru && te(x(
+var au = document.getElementById("page");
+await ae(navigator.languages, dt), au && f(l(
 	// src/history/History.tsx
 	function() {
-		let e = l.value;
-		return e ? x(tu, { who: e }, e.agent) : x(rt, {});
+		let e = h.value;
+		return e ? l(ru, { who: e }, e.agent) : l(ct, {});
 	},
 	{}
-), ru);
+), au);

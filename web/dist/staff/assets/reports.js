@@ -1,4 +1,4 @@
-import { $t as e, At as t, Bn as n, Cn as r, Et as i, Fn as a, G as o, Gt as s, Ht as c, In as l, It as u, K as d, Ln as f, Mn as p, Mt as m, Nt as h, Ot as g, Qt as _, Rn as v, S as y, St as b, Tn as x, Tt as S, Vn as C, Wt as w, Xt as T, Yt as E, a as D, an as ee, b as te, bn as ne, c as re, f as ie, fn as ae, i as O, in as k, k as oe, kt as se, l as ce, n as le, nt as ue, o as de, on as et, r as A, t as tt, tn as nt, wn as rt, x as it, xn as at, zn as ot, zt as st } from "./shared.js";
+import { $t as e, A as t, At as n, Bn as r, Bt as i, C as a, Ct as o, Dt as s, En as c, Et as l, Gt as u, Hn as d, In as f, K as p, Kt as m, Ln as h, Lt as g, Nn as _, Nt as v, Pt as y, Rn as b, S as x, Sn as S, Tn as C, Ut as w, Vn as T, Xt as E, Zt as ee, a as te, an as D, c as ne, en as re, f as ie, i as O, jt as ae, kt as oe, l as se, n as ce, nn as le, o as ue, on as de, pn as et, q as tt, r as k, rt as nt, sn as rt, t as it, wn as at, x as ot, xn as st, zn as A } from "./shared.js";
 // src/reports/i18n/en.ts
 var ct = {
 	title: "Reports",
@@ -195,10 +195,10 @@ var ct = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, j = at(ct, { de: () => ne(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = at(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => ne(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
+}, j = S(ct, { de: () => st(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = S(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => st(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
 function nn(e, t) {
-	let n = `${r.value} ${JSON.stringify(t)}`;
-	return tn.has(n) || tn.set(n, new e(r.value, t)), tn.get(n);
+	let n = `${at.value} ${JSON.stringify(t)}`;
+	return tn.has(n) || tn.set(n, new e(at.value, t)), tn.get(n);
 }
 var M = (e, t, n = {}) => nn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
@@ -206,7 +206,7 @@ var M = (e, t, n = {}) => nn(Intl.NumberFormat, {
 	...n
 }).format(e);
 function N(e, t) {
-	return e === null ? "–" : t === "duration" ? ae(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
+	return e === null ? "–" : t === "duration" ? et(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
 }
 var rn = (e) => N(e, "duration").padStart(7, "0:00:00");
 function P(e, t) {
@@ -275,45 +275,45 @@ var un = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e));
 // src/reports/names.ts
 function dn(e) {
 	let t = `name.${e}`;
-	return lt(t) ? j(t) : k(e);
+	return lt(t) ? j(t) : D(e);
 }
 var er = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], tr = (e) => er.includes(e) ? dn(e) : k(e), nr = {
-	unit: (e) => k(e, t.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: u,
-	queue: h,
-	channel: (e) => e === "web" && !g(e) ? dn(e) : se(e),
-	agent: i,
-	bot: (e) => k(e, i(e)),
-	tag: st,
+], tr = (e) => er.includes(e) ? dn(e) : D(e), nr = {
+	unit: (e) => D(e, ae.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: g,
+	queue: y,
+	channel: (e) => e === "web" && !oe(e) ? dn(e) : n(e),
+	agent: s,
+	bot: (e) => D(e, s(e)),
+	tag: i,
 	missed_deadline: dn
 }, rr = (e, t) => nr[e](t);
-function ir(e, n) {
-	let { units: r = [], services: i = [], queues: a = [], channels: o = [], agents: s = [], tags: c = [] } = t.value ?? {}, l = (e) => !n || ("unit" in e ? e.unit === n : e.units.includes(n));
+function ir(e, t) {
+	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = ae.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
 	return {
-		unit: () => r.map((e) => e.unit),
-		service: () => i.filter(l).map((e) => e.service),
-		queue: () => a.filter(l).map((e) => e.queue),
-		channel: () => ["web", ...o.map((e) => e.channel)],
-		agent: () => s.filter(l).map((e) => e.agent),
+		unit: () => n.map((e) => e.unit),
+		service: () => r.filter(c).map((e) => e.service),
+		queue: () => i.filter(c).map((e) => e.queue),
+		channel: () => ["web", ...a.map((e) => e.channel)],
+		agent: () => o.filter(c).map((e) => e.agent),
 		bot: () => [],
-		tag: () => c.filter(l).map((e) => e.tag),
+		tag: () => s.filter(c).map((e) => e.tag),
 		missed_deadline: () => []
 	}[e]();
 }
 // src/reports/parts/Defined.tsx
 var ar = 8;
-function or({ definition: e, onClick: t, children: r }) {
-	let i = f(), o = a(null), s = a(null), [c, l] = v(!1), u = () => l(!0), d = () => l(!1);
-	return ot(() => {
-		let e = s.current;
-		if (!c || !e) return;
+function R({ definition: e, onClick: t, children: n }) {
+	let i = b(), a = f(null), o = f(null), [s, c] = A(!1), u = () => c(!0), d = () => c(!1);
+	return r(() => {
+		let e = o.current;
+		if (!s || !e) return;
 		let t = () => {
-			let { left: t = 0, top: n = 0, bottom: r = 0 } = o.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > ar;
+			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > ar;
 			e.style.left = `${Math.max(ar, Math.min(t, innerWidth - e.offsetWidth - ar))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
@@ -324,20 +324,20 @@ function or({ definition: e, onClick: t, children: r }) {
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [c, e]), !e && !t ? S(n, { children: r }) : S("span", {
+	}, [s, e]), !e && !t ? l(T, { children: n }) : l("span", {
 		onPointerEnter: u,
 		onPointerLeave: d,
-		children: [S("button", {
-			ref: o,
+		children: [l("button", {
+			ref: a,
 			type: "button",
 			class: `term ${t ? "sorts" : ""}`,
 			"aria-describedby": e && i,
 			onFocus: u,
 			onBlur: d,
 			onClick: t ?? u,
-			children: r
-		}), e && S("span", {
-			ref: s,
+			children: n
+		}), e && l("span", {
+			ref: o,
 			id: i,
 			role: "tooltip",
 			popover: "manual",
@@ -346,20 +346,20 @@ function or({ definition: e, onClick: t, children: r }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function sr({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
-	let o = f();
-	return S("section", {
+function z({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
+	let o = b();
+	return l("section", {
 		class: `report-card ${i ? "half" : ""}`,
 		"aria-labelledby": o,
-		children: [S("header", { children: [
-			S("h2", {
+		children: [l("header", { children: [
+			l("h2", {
 				id: o,
-				children: S(or, {
+				children: l(R, {
 					definition: t,
 					children: e
 				})
 			}),
-			S("p", {
+			l("p", {
 				class: "grow soft small-text",
 				children: n
 			}),
@@ -368,8 +368,8 @@ function sr({ title: e, definition: t, note: n, controls: r, half: i, children: 
 	});
 }
 // src/reports/logic/table.ts
-var cr = "name";
-function lr(e, t, n) {
+var or = "name";
+function sr(e, t, n) {
 	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
 	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
 		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
@@ -377,92 +377,92 @@ function lr(e, t, n) {
 	});
 }
 // src/reports/parts/Table.tsx
-var ur = 100;
-function dr({ cell: { text: e, href: t, heat: n } }) {
-	return S(t ? "a" : "span", {
+var cr = 100;
+function lr({ cell: { text: e, href: t, heat: n } }) {
+	return l(t ? "a" : "span", {
 		class: `value ${n ?? ""}`,
 		href: t,
 		children: [
-			n && S(b, { size: "small" }),
+			n && l(o, { size: "small" }),
 			e,
-			n && S("span", {
+			n && l("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})
 		]
 	});
 }
-function ei({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: s }) {
-	let [c, l] = v(ur), u = a ? lr(r, n, a.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => S("td", {
-		"data-metric": n[t]?.key,
-		children: S(dr, { cell: e })
-	}, t)), p = ({ key: e, title: t, definition: n }) => {
-		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
-		return S("th", {
+function ur({ label: e, name: n, columns: r, rows: i, total: a, sort: o, bars: s }) {
+	let [c, u] = A(cr), d = o ? sr(i, r, o.order) : i, f = i.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), m = (e) => e.map((e, t) => l("td", {
+		"data-metric": r[t]?.key,
+		children: l(lr, { cell: e })
+	}, t)), h = ({ key: e, title: t, definition: n }) => {
+		let r = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
+		return l("th", {
 			scope: "col",
 			"aria-sort": r,
-			children: S(or, {
+			children: l(R, {
 				definition: n,
-				onClick: a && (() => a.onOrder(function(e, t) {
+				onClick: o && (() => o.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(a.order, e))),
-				children: [t, r && S(o, { size: "small" })]
+				}(o.order, e))),
+				children: [t, r && l(p, { size: "small" })]
 			})
 		}, e);
 	};
-	return S("div", {
+	return l("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [S("table", {
+		children: [l("table", {
 			class: s ? "with-bars" : "",
 			children: [
-				S("thead", { children: S("tr", { children: [
-					p({
-						key: cr,
-						title: t
+				l("thead", { children: l("tr", { children: [
+					h({
+						key: or,
+						title: n
 					}),
-					s && S("td", {}),
-					n.map(p)
+					s && l("td", {}),
+					r.map(h)
 				] }) }),
-				S("tbody", { children: u.slice(0, c).map((e) => S("tr", {
+				l("tbody", { children: d.slice(0, c).map((e) => l("tr", {
 					"data-id": e.key,
 					children: [
-						S("th", {
+						l("th", {
 							scope: "row",
-							children: S("bdi", { children: e.href ? S("a", {
+							children: l("bdi", { children: e.href ? l("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						s && S("td", {
+						s && l("td", {
 							class: "bar",
-							children: S("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
+							children: l("span", { style: { width: `${(e.cells[0]?.value ?? 0) / f * 100}%` } })
 						}),
-						f(e.cells)
+						m(e.cells)
 					]
 				}, e.key)) }),
-				i && S("tfoot", { children: S("tr", { children: [
-					S("th", {
+				a && l("tfoot", { children: l("tr", { children: [
+					l("th", {
 						scope: "row",
 						children: j("table.total")
 					}),
-					s && S("td", {}),
-					f(i)
+					s && l("td", {}),
+					m(a)
 				] }) })
 			]
-		}), r.length > c && S(oe, {
+		}), i.length > c && l(t, {
 			small: !0,
 			class: "more",
-			onClick: () => l(c + ur),
-			children: j("table.more", { count: r.length - c })
+			onClick: () => u(c + cr),
+			children: j("table.more", { count: i.length - c })
 		})]
 	});
 }
 // src/reports/tabs.ts
-var ti = [
+var dr = [
 	"unit",
 	"service",
 	"queue",
@@ -471,14 +471,14 @@ var ti = [
 	"bot",
 	"tag",
 	"missed_deadline"
-], R = [
+], B = [
 	"unit",
 	"service",
 	"queue",
 	"channel"
-], ni = {
+], ei = {
 	overview: {
-		filters: R,
+		filters: B,
 		groups: ["queue"],
 		activity: [
 			"started",
@@ -522,7 +522,7 @@ var ti = [
 		breakdowns: []
 	},
 	queues: {
-		filters: R,
+		filters: B,
 		groups: ["queue", "service"],
 		tilesFromTable: !0,
 		activity: [
@@ -570,7 +570,7 @@ var ti = [
 		breakdowns: ["wait_histogram"]
 	},
 	agents: {
-		filters: [...R, "agent"],
+		filters: [...B, "agent"],
 		groups: ["agent"],
 		tilesFromTable: !0,
 		activity: ["handled", "signed_in_time"],
@@ -664,7 +664,7 @@ var ti = [
 		breakdowns: ["bot_results", "survey_scores"]
 	},
 	channels: {
-		filters: R,
+		filters: B,
 		groups: ["channel"],
 		activity: [
 			"started",
@@ -709,7 +709,7 @@ var ti = [
 	},
 	satisfaction: {
 		filters: [
-			...R,
+			...B,
 			"agent",
 			"tag"
 		],
@@ -747,7 +747,7 @@ var ti = [
 	},
 	tags: {
 		filters: [
-			...R,
+			...B,
 			"tag",
 			"missed_deadline"
 		],
@@ -778,7 +778,7 @@ var ti = [
 		}],
 		breakdowns: ["dispositions"]
 	}
-}, z = ni, ri = (e) => e ? Object.keys(ni) : ["agents", "satisfaction"], B = [
+}, V = ei, ti = (e) => e ? Object.keys(ei) : ["agents", "satisfaction"], H = [
 	"5",
 	"10",
 	"15",
@@ -791,7 +791,7 @@ var ti = [
 	"180",
 	"300",
 	"600"
-], ii = [
+], ni = [
 	1,
 	2,
 	5,
@@ -809,8 +809,8 @@ var ti = [
 	10800,
 	21600,
 	43200
-], ai = 4;
-function oi(e) {
+], ri = 4;
+function ii(e) {
 	let t = 10 ** Math.floor(Math.log10(e));
 	return t * ([
 		1,
@@ -818,7 +818,7 @@ function oi(e) {
 		5
 	].find((n) => n * t >= e) ?? 10);
 }
-function si(e, t) {
+function ai(e, t) {
 	if (t === "ratio" && (e > .6 || e === 0) && e <= 1) return [
 		0,
 		.25,
@@ -826,102 +826,102 @@ function si(e, t) {
 		.75,
 		1
 	];
-	let n = Math.max(e / ai, {
+	let n = Math.max(e / ri, {
 		count: 1,
 		duration: 1e3,
 		ratio: .01
-	}[t]), r = t === "duration" && (ii.find((e) => e * 1e3 >= n) ?? oi(n / 864e5) * 86400), i = r ? r * 1e3 : oi(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
+	}[t]), r = t === "duration" && (ni.find((e) => e * 1e3 >= n) ?? ii(n / 864e5) * 86400), i = r ? r * 1e3 : ii(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
 	return Array.from({ length: a + 1 }, (e, t) => Number((t * i).toPrecision(12)));
 }
-var ci = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, li = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
+var oi = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, si = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
 // src/reports/charts/Chart.tsx
-function ui({ axis: e, controls: t, ...n }) {
-	let { slots: r, series: i, title: a, target: o, kind: s } = n, [c, l] = v(!1), [u, d] = v(-1), f = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, p = r[u], m = S(oe, {
+function ci({ axis: e, controls: n, ...r }) {
+	let { slots: i, series: a, title: o, target: s, kind: c } = r, [u, d] = A(!1), [f, p] = A(-1), m = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, h = i[f], g = l(t, {
 		small: !0,
 		bare: !0,
-		icon: ue,
-		"aria-pressed": c,
-		onClick: () => l(!c),
+		icon: nt,
+		"aria-pressed": u,
+		onClick: () => d(!u),
 		children: j("chart.table")
-	}), h = () => r.map((e, t) => ({
+	}), _ = () => i.map((e, t) => ({
 		key: String(t),
-		name: f(e),
-		cells: i.flatMap(({ cells: e }) => e[t] ?? [])
+		name: m(e),
+		cells: a.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return S(sr, {
-		...n,
-		note: p ? f(p) : n.note,
-		controls: [t, m],
-		children: c ? S("div", {
+	return l(z, {
+		...r,
+		note: h ? m(h) : r.note,
+		controls: [n, g],
+		children: u ? l("div", {
 			class: "chart",
-			children: S(ei, {
-				label: a,
+			children: l(ur, {
+				label: o,
 				name: e,
-				columns: i,
-				rows: h()
+				columns: a,
+				rows: _()
 			})
-		}) : S("div", {
+		}) : l("div", {
 			class: "chart",
-			children: [S("ul", {
+			children: [l("ul", {
 				class: "legend",
-				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => S("li", {
+				children: [a.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => l("li", {
 					class: `key-${r} ${i}`,
 					children: [
-						S(or, {
+						l(R, {
 							definition: n,
 							children: t
 						}),
 						" ",
-						S("b", { children: a[u]?.text })
+						l("b", { children: a[f]?.text })
 					]
-				}, e)), o != null && S("li", {
+				}, e)), s != null && l("li", {
 					class: "key-line target",
-					children: j("target.is", { target: P(o, s) })
+					children: j("target.is", { target: P(s, c) })
 				})]
-			}), S(na, {
-				...n,
-				label: j("chart.image", { title: a }),
-				onHover: d
+			}), l(ea, {
+				...r,
+				label: j("chart.image", { title: o }),
+				onHover: p
 			})]
 		})
 	});
 }
-var di = 184, V = {
+var li = 184, U = {
 	top: 8,
 	right: 12,
 	bottom: 22,
 	left: 44
-}, ea = 44, ta = 12;
-function na(e) {
-	let { slots: t, series: n, kind: r, target: i, strides: o, labelWidth: s = 64, label: c, onHover: u } = e, d = a(null), [f, p] = v(600);
-	l(() => {
+}, ui = 44, di = 12;
+function ea(e) {
+	let { slots: t, series: n, kind: r, target: i, strides: a, labelWidth: o = 64, label: s, onHover: c } = e, u = f(null), [d, p] = A(600);
+	h(() => {
 		let e = new ResizeObserver(([e]) => e && p(e.contentRect.width));
-		return d.current && e.observe(d.current), () => e.disconnect();
+		return u.current && e.observe(u.current), () => e.disconnect();
 	}, []);
-	let m = n.filter(({ mark: e }) => e === "bar"), h = n.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = t.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), y = si(Math.max(i ?? 0, ..._), r === "decimal" ? "count" : r), [b, x, C] = [
-		V.left,
-		f - V.right,
-		di - V.bottom
-	], w = Math.max(0, x - b) / t.length, T = Math.min(ea, w * .72), E = (e) => b + (e + .5) * w, D = (e) => C - e / (y.at(-1) ?? 1) * (C - V.top), ee = function(e, t, n) {
+	let m = n.filter(({ mark: e }) => e === "bar"), g = n.filter(({ mark: e }) => e === "line"), _ = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), v = t.map((e, t) => Math.max(_(t, m.length), ...g.map(({ cells: e }) => e[t]?.value ?? 0))), y = ai(Math.max(i ?? 0, ...v), r === "decimal" ? "count" : r), [b, x, S] = [
+		U.left,
+		d - U.right,
+		li - U.bottom
+	], C = Math.max(0, x - b) / t.length, w = Math.min(ui, C * .72), T = (e) => b + (e + .5) * C, E = (e) => S - e / (y.at(-1) ?? 1) * (S - U.top), ee = function(e, t, n) {
 		let r = Math.ceil(e / Math.max(1, t)), i = n.at(-1) ?? 1;
 		return n.find((e) => e >= r) ?? Math.ceil(r / i) * i;
-	}(t.length, Math.floor((x - b) / s), o), te = ({ key: e, color: t, cells: n }, r, i) => {
-		let a = D(g(i, r + 1)), o = D(g(i, r)) - a;
-		return S(ra, {
+	}(t.length, Math.floor((x - b) / o), a), te = ({ key: e, color: t, cells: n }, r, i) => {
+		let a = E(_(i, r + 1)), o = E(_(i, r)) - a;
+		return l(ta, {
 			href: n[i]?.href,
-			children: S("rect", {
+			children: l("rect", {
 				class: t,
-				x: E(i) - T / 2,
+				x: T(i) - w / 2,
 				y: a,
-				width: T,
+				width: w,
 				height: o
 			})
 		}, e);
-	}, ne = ({ key: e, color: n, cells: r }) => {
-		let i = r.map(({ value: e }, t) => e === null ? null : [E(t), D(e)]), a = (e) => w >= ta && n !== "previous" || !(i[e - 1] || i[e + 1]);
-		return S("g", {
+	}, D = ({ key: e, color: n, cells: r }) => {
+		let i = r.map(({ value: e }, t) => e === null ? null : [T(t), E(e)]), a = (e) => C >= di && n !== "previous" || !(i[e - 1] || i[e + 1]);
+		return l("g", {
 			class: `trace ${n}`,
-			children: [S("path", { d: li(i) }), i.map((e, n) => e && a(n) && S("circle", {
+			children: [l("path", { d: si(i) }), i.map((e, n) => e && a(n) && l("circle", {
 				class: `${r[n]?.heat} ${t[n]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
@@ -929,84 +929,84 @@ function na(e) {
 			}, n))]
 		}, e);
 	};
-	return S("div", {
-		ref: d,
+	return l("div", {
+		ref: u,
 		class: "plot",
 		role: "img",
-		"aria-label": c,
-		onPointerLeave: () => u(-1),
-		children: S("svg", {
-			width: f,
-			height: di,
+		"aria-label": s,
+		onPointerLeave: () => c(-1),
+		children: l("svg", {
+			width: d,
+			height: li,
 			"aria-hidden": "true",
 			children: [
-				y.map((e) => S("g", {
+				y.map((e) => l("g", {
 					class: "grid",
-					children: [S("path", { d: `M${b} ${Math.round(D(e)) + .5}H${x}` }), S("text", {
+					children: [l("path", { d: `M${b} ${Math.round(E(e)) + .5}H${x}` }), l("text", {
 						x: b - 6,
-						y: D(e) + 4,
+						y: E(e) + 4,
 						"text-anchor": "end",
 						children: P(e, r)
 					})]
 				}, e)),
-				t.map(({ tick: e, isProvisional: t }, r) => S("g", {
+				t.map(({ tick: e, isProvisional: t }, r) => l("g", {
 					class: `slot ${t ? "provisional" : ""}`,
-					onPointerEnter: () => u(r),
+					onPointerEnter: () => c(r),
 					children: [
-						S(ra, {
+						l(ta, {
 							href: n[0]?.cells[r]?.href,
-							children: S("rect", {
+							children: l("rect", {
 								class: "band",
-								x: E(r) - w / 2,
-								y: V.top,
-								width: w,
-								height: C - V.top
+								x: T(r) - C / 2,
+								y: U.top,
+								width: C,
+								height: S - U.top
 							})
 						}),
 						m.map((e, t) => te(e, t, r)),
-						r % ee === 0 && S("text", {
-							x: E(r),
+						r % ee === 0 && l("text", {
+							x: T(r),
 							y: 179,
 							"text-anchor": "middle",
 							children: e
 						})
 					]
 				}, r)),
-				i != null && S("g", {
+				i != null && l("g", {
 					class: "trace target",
-					children: S("path", { d: `M${b} ${D(i)}H${x}` })
+					children: l("path", { d: `M${b} ${E(i)}H${x}` })
 				}),
-				[...h].reverse().map(ne)
+				[...g].reverse().map(D)
 			]
 		})
 	});
 }
-function ra({ href: e, children: t }) {
-	return S("g", {
+function ta({ href: e, children: t }) {
+	return l("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
 		children: t
 	});
 }
 // src/reports/charts/Breakdown.tsx
-var ia = (e) => e.reduce((e, t) => e + t, 0);
-function aa(e, t) {
+var na = (e) => e.reduce((e, t) => e + t, 0);
+function ra(e, t) {
 	let n = t ? e / t : null;
 	return {
 		value: n,
 		text: N(n, "ratio")
 	};
 }
-function oa({ view: e, metric: t, half: n }) {
-	if (t === "wait_histogram") return S(sa, { view: e });
-	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = ia(a.map(([, e]) => e));
+function ia({ view: e, metric: t, half: n }) {
+	if (t === "wait_histogram") return l(aa, { view: e });
+	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = na(a.map(([, e]) => e));
 	a.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
 	let s = a.map(([n, r]) => {
 		let i = tr(n);
 		return {
 			key: n,
 			name: i,
-			cells: [e.part(t, n, i), aa(r, o)]
+			cells: [e.part(t, n, i), ra(r, o)]
 		};
 	}), c = [{
 		key: t,
@@ -1015,29 +1015,29 @@ function oa({ view: e, metric: t, half: n }) {
 		key: "share",
 		title: j("table.share")
 	}];
-	return S(sr, {
+	return l(z, {
 		title: r,
 		definition: i,
 		half: n,
-		children: s.length ? S(ei, {
+		children: s.length ? l(ur, {
 			label: r,
 			name: j(`part.${t}`),
 			columns: c,
 			rows: s,
 			bars: !0
-		}) : S("p", { children: j("table.empty") })
+		}) : l("p", { children: j("table.empty") })
 	});
 }
-function sa({ view: e }) {
-	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...B, "longer"].map((t, n) => {
-		let [r, a] = [B[n - 1], B[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
+function aa({ view: e }) {
+	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...H, "longer"].map((t, n) => {
+		let [r, a] = [H[n - 1], H[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
 		return {
 			name: l,
 			tick: c,
 			cell: e.part("wait_histogram", t, l)
 		};
-	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => aa(ia(o.slice(0, t + 1)), ia(o)));
-	return S(ui, {
+	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => ra(na(o.slice(0, t + 1)), na(o)));
+	return l(ci, {
 		half: !0,
 		title: n,
 		definition: r,
@@ -1062,108 +1062,108 @@ function sa({ view: e }) {
 	});
 }
 // src/reports/logic/calendar.ts
-var ca = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), la = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, ua = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
-function q(e, t = 0) {
-	let n = U(e);
-	return W(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
+var oa = 6e4, W = 864e5, G = (e) => new Date(`${e}T00:00:00Z`), sa = (e) => new Date(e).toISOString().slice(0, 10), ca = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+G(e)) && sa(+G(e)) === e, K = (e, t) => sa(+G(e) + t * W), q = (e, t) => (+G(t) - G(e)) / W + 1, la = (e) => K(e, -((G(e).getUTCDay() + 6) % 7));
+function J(e, t = 0) {
+	let n = G(e);
+	return sa(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
 }
-var da = (e) => G(q(e, 1), -1), eo = new Map();
-function to(e) {
+var ua = (e) => K(J(e, 1), -1), da = new Map();
+function eo(e) {
 	let t = "numeric", n = {
 		year: t,
 		month: t,
 		day: t,
 		hour: t,
 		minute: t
-	}, r = eo.get(e) ?? new Intl.DateTimeFormat("en-US", {
+	}, r = da.get(e) ?? new Intl.DateTimeFormat("en-US", {
 		timeZone: e,
 		hourCycle: "h23",
 		...n
 	});
-	return eo.set(e, r), r;
+	return da.set(e, r), r;
 }
-function no(e) {
+function to(e) {
 	try {
-		return to(e), /^[a-z]/i.test(e);
+		return eo(e), /^[a-z]/i.test(e);
 	} catch {
 		return !1;
 	}
 }
-function ro(e, t) {
-	let n = to(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
+function no(e, t) {
+	let n = eo(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
 	return Date.UTC(r("year"), r("month") - 1, r("day"), r("hour"), r("minute"));
 }
-function io(e, t) {
-	let n = ro(e, t);
+function ro(e, t) {
+	let n = no(e, t);
 	return {
-		date: W(n),
-		minutes: n % H / ca
+		date: sa(n),
+		minutes: n % W / oa
 	};
 }
-function ao(e, t, n) {
-	let r = +U(e) + t * ca, i = (e) => r - (ro(e, n) - e), a = i(r - H);
-	return [a, i(r + H)].find((e) => ro(e, n) === r) ?? a;
+function io(e, t, n) {
+	let r = +G(e) + t * oa, i = (e) => r - (no(e, n) - e), a = i(r - W);
+	return [a, i(r + W)].find((e) => no(e, n) === r) ?? a;
 }
-var oo = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, so = 1100, J = (e) => (t) => ({
-	from: G(t, 1 - e),
+var ao = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, oo = 1100, Y = (e) => (t) => ({
+	from: K(t, 1 - e),
 	to: t,
 	back: { days: e }
-}), co = {
-	today: J(1),
-	yesterday: (e) => J(1)(G(e, -1)),
-	"7d": J(7),
-	"30d": J(30),
-	"90d": J(90),
+}), so = {
+	today: Y(1),
+	yesterday: (e) => Y(1)(K(e, -1)),
+	"7d": Y(7),
+	"30d": Y(30),
+	"90d": Y(90),
 	week: (e) => ({
-		from: ua(e),
+		from: la(e),
 		to: e,
 		back: { days: 7 }
 	}),
-	last_week: (e) => J(7)(G(ua(e), -1)),
+	last_week: (e) => Y(7)(K(la(e), -1)),
 	month: (e) => ({
-		from: q(e),
+		from: J(e),
 		to: e,
 		back: { months: 1 }
 	}),
-	last_month: (e) => es(q(e, -1), G(q(e), -1)),
+	last_month: (e) => uo(J(e, -1), K(J(e), -1)),
 	year: (e) => ({
 		from: `${e.slice(0, 4)}-01-01`,
 		to: e,
 		back: { months: 12 }
 	})
-}, lo = Object.keys(co), uo = (e, t) => co[e](t);
-function es(e, t) {
-	let n = K(e, t);
+}, co = Object.keys(so), lo = (e, t) => so[e](t);
+function uo(e, t) {
+	let n = q(e, t);
 	return {
 		from: e,
 		to: t,
-		back: e === q(e) && t === da(t) ? { months: Math.round(n / 30.44) } : { days: n }
+		back: e === J(e) && t === ua(t) ? { months: Math.round(n / 30.44) } : { days: n }
 	};
 }
-function ts(e, t) {
-	return "days" in t ? G(e, -t.days) : G(q(e, -t.months), Number(e.slice(8)) - 1);
+function es(e, t) {
+	return "days" in t ? K(e, -t.days) : K(J(e, -t.months), Number(e.slice(8)) - 1);
 }
-function ns({ from: e, to: t, back: n }, r, i) {
-	let { date: a, minutes: o } = io(r, i);
+function ts({ from: e, to: t, back: n }, r, i) {
+	let { date: a, minutes: o } = ro(r, i);
 	if (a < e) return null;
 	let s = {
-		from: ts(e, n),
-		to: G(e, -1)
-	}, c = ts(a, n);
+		from: es(e, n),
+		to: K(e, -1)
+	}, c = es(a, n);
 	if (a > t || c > s.to) return s;
-	let l = ao(c, Math.max(15, Math.round(o / 15) * 15), i);
+	let l = io(c, Math.max(15, Math.round(o / 15) * 15), i);
 	return {
-		from: oo(ao(s.from, 0, i)),
-		to: oo(l)
+		from: ao(io(s.from, 0, i)),
+		to: ao(l)
 	};
 }
-var rs = [
+var ns = [
 	"15m",
 	"hour",
 	"day",
 	"week",
 	"month"
-], is = {
+], rs = {
 	"15m": [
 		1,
 		0,
@@ -1182,69 +1182,69 @@ var rs = [
 	week: [
 		8,
 		366,
-		so
+		oo
 	],
 	month: [
 		32,
-		so,
-		so
+		oo,
+		oo
 	]
 };
-function as({ from: e, to: t }) {
-	let n = K(e, t);
-	return rs.filter((e) => n >= is[e][0] && n <= is[e][2]);
+function is({ from: e, to: t }) {
+	let n = q(e, t);
+	return ns.filter((e) => n >= rs[e][0] && n <= rs[e][2]);
 }
-var os = ({ from: e, to: t }) => rs.find((n) => K(e, t) <= is[n][1]) ?? "month", ss = 9e5, cs = (e, t, n) => e <= n && t > n - ss, Y = (e, t) => e.find((e) => e === t) ?? e[0], ls = (e) => z[e].tiles.includes("service_level");
-function us({ from: e, to: t }) {
-	return !la(e) || !la(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
+var as = ({ from: e, to: t }) => ns.find((n) => q(e, t) <= rs[n][1]) ?? "month", os = 9e5, ss = (e, t, n) => e <= n && t > n - os, X = (e, t) => e.find((e) => e === t) ?? e[0], cs = (e) => V[e].tiles.includes("service_level");
+function ls({ from: e, to: t }) {
+	return !ca(e) || !ca(t) ? "dates" : t < e ? "reversed" : q(e, t) > 1100 ? "long" : null;
 }
-function ds(e, t) {
-	let n = Y(ri(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = io(t.now, no(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : Y(["7d", ...lo], e.range), c = {
+function us(e, t) {
+	let n = X(ti(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = ro(t.now, to(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : X(["7d", ...co], e.range), c = {
 		from: a ?? i,
 		to: o,
 		back: { days: 1 }
-	}, l = a ? us(c) : null, u = s === "custom" ? l ? c : es(c.from, o) : uo(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
+	}, l = a ? ls(c) : null, u = s === "custom" ? l ? c : uo(c.from, o) : lo(s, i), d = V[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
 	return {
 		tab: n,
 		preset: s,
 		range: u,
 		zone: r,
-		step: Y([os(u), ...as(u)], e.step),
-		group: Y(t.isSupervisor ? z[n].groups : ["agent", ...z[n].groups], e.by),
-		time: Y(["clock", "business"], e.time),
-		threshold: ls(n) ? Y(["", ...B], e.service_level) : "",
+		step: X([as(u), ...is(u)], e.step),
+		group: X(t.isSupervisor ? V[n].groups : ["agent", ...V[n].groups], e.by),
+		time: X(["clock", "business"], e.time),
+		threshold: cs(n) ? X(["", ...H], e.service_level) : "",
 		filters: Object.fromEntries(d.map((t) => [t, e[t]])),
-		error: no(r) ? l : "zone"
+		error: to(r) ? l : "zone"
 	};
 }
-var ec = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
+var ds = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 	from: e.from,
 	to: e.to,
 	zone: t,
 	time: n,
 	service_level: Number(r) || void 0,
 	...i
-}), X = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
+}), ec = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
 // src/reports/parts/controls.tsx
 function Z({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return S("select", {
+	return l("select", {
 		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
 		value: t,
 		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => S("option", {
+		children: n.map(([e, t]) => l("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
 function tc({ label: e, value: t, options: n, onChange: r }) {
-	let i = f();
-	return S("fieldset", {
+	let i = b();
+	return l("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => S("label", { children: [S("input", {
+		children: n.map(([e, n]) => l("label", { children: [l("input", {
 			type: "radio",
 			name: i,
 			checked: e === t,
@@ -1263,59 +1263,59 @@ var nc = [
 	7
 ], rc = Array.from({ length: 24 }, (e, t) => t);
 function ic({ view: e, metrics: t }) {
-	let n = Y(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
+	let n = X(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
 		let a = i[n] ?? null;
 		return a === null || a === 0 && r === "count" ? [] : {
 			weekday: e,
 			hour: t,
 			value: a
 		};
-	}), a = n === "service_level", o = (e) => a ? 1 - e : e, [s] = [...i].sort((e, t) => o(t.value) - o(e.value)), c = a ? e.target : null, l = (e, t) => {
+	}), a = n === "service_level", o = (e) => a ? 1 - e : e, [s] = [...i].sort((e, t) => o(t.value) - o(e.value)), c = a ? e.target : null, u = (e, t) => {
 		let n = i.find((n) => n.weekday === e && n.hour === t)?.value;
-		if (n === void 0 || !s) return S("td", { class: "shade-0" }, t);
-		let a = le(n, c);
-		return S("td", {
-			class: a || `shade-${c === null ? ci(o(n), o(s.value)) : 0}`,
-			children: [P(n, r), a && S("span", {
+		if (n === void 0 || !s) return l("td", { class: "shade-0" }, t);
+		let a = ce(n, c);
+		return l("td", {
+			class: a || `shade-${c === null ? oi(o(n), o(s.value)) : 0}`,
+			children: [P(n, r), a && l("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})]
 		}, t);
-	}, u = s && {
+	}, d = s && {
 		value: P(s.value, r),
 		day: un(s.weekday),
 		hour: s.hour
-	}, d = [u && j(a ? "heat.low" : "heat.peak", u), c && j("target.is", { target: P(c, r) })], f = t.map((e) => [e, j(`metric.${e}`)]);
-	return S(sr, {
+	}, f = [d && j(a ? "heat.low" : "heat.peak", d), c && j("target.is", { target: P(c, r) })], p = t.map((e) => [e, j(`metric.${e}`)]);
+	return l(z, {
 		title: j("heat.title"),
 		definition: e.column(n).definition,
-		note: d.filter(Boolean).join(" · "),
-		controls: S(Z, {
+		note: f.filter(Boolean).join(" · "),
+		controls: l(Z, {
 			label: j("heat.metric"),
 			value: n,
-			options: f,
-			onChange: (e) => A({ heat: e })
+			options: p,
+			onChange: (e) => k({ heat: e })
 		}),
-		children: S("div", {
+		children: l("div", {
 			class: "scroller",
 			role: "group",
 			"aria-label": j("heat.title"),
 			tabIndex: 0,
-			children: S("table", {
+			children: l("table", {
 				class: "heat-map",
-				children: [S("thead", { children: S("tr", { children: [S("th", {
+				children: [l("thead", { children: l("tr", { children: [l("th", {
 					scope: "col",
-					children: S("span", {
+					children: l("span", {
 						class: "unseen",
 						children: j("heat.day")
 					})
-				}), rc.map((e) => S("th", {
+				}), rc.map((e) => l("th", {
 					scope: "col",
 					children: String(e).padStart(2, "0")
-				}, e))] }) }), S("tbody", { children: nc.map((e) => S("tr", { children: [S("th", {
+				}, e))] }) }), l("tbody", { children: nc.map((e) => l("tr", { children: [l("th", {
 					scope: "row",
 					children: un(e)
-				}), rc.map((t) => l(e, t))] }, e)) })]
+				}), rc.map((t) => u(e, t))] }, e)) })]
 			})
 		})
 	});
@@ -1369,8 +1369,8 @@ function lc(e, t, n) {
 	return e.data.series.rows.map((n, i) => {
 		let a = r[i];
 		return !a || a.start > e.data.now ? sc : e.cell(t, a.row, {
-			from: oo(a.start),
-			to: oo(a.end)
+			from: ao(a.start),
+			to: ao(a.end)
 		});
 	});
 }
@@ -1378,9 +1378,9 @@ function uc({ view: e, ...t }) {
 	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = cc(r).map(({ start: e, end: t }) => ({
 		name: cn(e, t, a, o),
 		tick: ln(e, a, o, s.from === s.to),
-		isProvisional: cs(e, t, i)
+		isProvisional: ss(e, t, i)
 	}));
-	return S(ui, {
+	return l(ci, {
 		half: !0,
 		slots: c,
 		strides: ac[a],
@@ -1389,12 +1389,12 @@ function uc({ view: e, ...t }) {
 	});
 }
 function dc({ view: e }) {
-	let { range: t, step: n } = e.data.selection, r = as(t), i = r.map((e) => [e, j(`step.${e}`)]), a = Y([n, ...r], O.value.step);
-	return S(Z, {
+	let { range: t, step: n } = e.data.selection, r = is(t), i = r.map((e) => [e, j(`step.${e}`)]), a = X([n, ...r], O.value.step);
+	return l(Z, {
 		label: j("step"),
 		value: a,
 		options: i,
-		onChange: (e) => A({ step: e })
+		onChange: (e) => k({ step: e })
 	});
 }
 function el({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
@@ -1404,93 +1404,93 @@ function el({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
 		color: oc[r] ?? "",
 		cells: lc(e, t, e.data.series)
 	}));
-	return S(uc, {
+	return l(uc, {
 		view: e,
 		title: j(t),
 		series: i,
-		kind: e.kind(Y(n, "")),
-		controls: S(dc, { view: e })
+		kind: e.kind(X(n, "")),
+		controls: l(dc, { view: e })
 	});
 }
 function tl({ view: e }) {
-	let { trends: t, volume: r } = e.tab, i = Y(t, O.value.trend), a = [{
-		...e.column(i),
+	let { trends: t, volume: n } = e.tab, r = X(t, O.value.trend), i = [{
+		...e.column(r),
 		mark: "line",
 		color: "current",
-		cells: lc(e, i, e.data.series)
-	}], o = lc(e, i, e.data.previousSeries).map((e) => ({
+		cells: lc(e, r, e.data.series)
+	}], a = lc(e, r, e.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
-	o.some(({ value: e }) => e) && a.push({
+	a.some(({ value: e }) => e) && i.push({
 		key: "previous",
 		title: j("chart.previous"),
 		mark: "line",
 		color: "previous",
-		cells: o
+		cells: a
 	});
-	let s = t.map((e) => [e, j(`metric.${e}`)]);
-	return S(uc, {
+	let o = t.map((e) => [e, j(`metric.${e}`)]);
+	return l(uc, {
 		view: e,
 		title: j("chart.trend"),
-		series: a,
-		kind: e.kind(i),
-		target: i === "service_level" ? e.target : null,
-		controls: S(n, { children: [S(Z, {
+		series: i,
+		kind: e.kind(r),
+		target: r === "service_level" ? e.target : null,
+		controls: l(T, { children: [l(Z, {
 			label: j("chart.metric"),
-			value: i,
-			options: s,
-			onChange: (e) => A({ trend: e })
-		}), !r && S(dc, { view: e })] })
+			value: r,
+			options: o,
+			onChange: (e) => k({ trend: e })
+		}), !n && l(dc, { view: e })] })
 	});
 }
 // src/reports/parts/GroupTable.tsx
 var Q = "target";
 function nl({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Q] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
+	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), u = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), d = i.rows.some((t) => e.targetOf(t) !== null), f = u.flatMap((e) => e === "service_level" && d ? [e, Q] : [e]), p = i.rows.filter((e) => u.some((t) => e.metrics[t])).map((t) => {
 		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? k(n, t.name) : rr(a, n),
-			href: r ? `?${X({
+			name: t.name ? D(n, t.name) : rr(a, n),
+			href: r ? `?${ec({
 				...O.value,
 				[a]: n
 			})}` : void 0,
-			cells: d.map((r) => r === Q ? il(e, t) : e.cell(r, t, rl(e, n), e.targetOf(t)))
+			cells: f.map((r) => r === Q ? il(e, t) : e.cell(r, t, rl(e, n), e.targetOf(t)))
 		};
-	}), p = d.map((t) => t === Q ? {
+	}), m = f.map((t) => t === Q ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), m = [...d, cr].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
+	} : e.cell(t, i.total, { of: a })), h = [...f, or].flatMap((e) => [`-${e}`, e]), g = t === e.tab.tables[0] ? "sort" : "sort2", _ = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in r.filters), _ = !e.tab.tilesFromTable && !r.filters[a], v = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), _ && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
-	return S(sr, {
+	].some((e) => e in r.filters), v = !e.tab.tilesFromTable && !r.filters[a], y = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), v && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
+	return l(z, {
 		title: c,
 		half: n,
-		note: v.filter(Boolean).join(" "),
-		controls: o.length > 1 && S(tc, {
+		note: y.filter(Boolean).join(" "),
+		controls: o.length > 1 && l(tc, {
 			label: j("by"),
-			value: Y([a, ...o], O.value.by),
+			value: X([a, ...o], O.value.by),
 			options: o.map((e) => [e, j(`one.${e}`)]),
-			onChange: (e) => A({ by: e })
+			onChange: (e) => k({ by: e })
 		}),
-		children: f.length ? S(ei, {
+		children: p.length ? l(ur, {
 			label: c,
 			name: j(`one.${a}`),
-			columns: d.map((t) => t === Q ? {
+			columns: f.map((t) => t === Q ? {
 				key: t,
 				title: j(Q)
 			} : e.column(t)),
-			rows: f,
-			total: f.length > 1 ? p : void 0,
+			rows: p,
+			total: p.length > 1 ? m : void 0,
 			sort: {
-				order: Y(m, O.value[h]),
-				onOrder: (e) => A({ [h]: e })
+				order: X(h, O.value[g]),
+				onOrder: (e) => k({ [g]: e })
 			},
 			bars: t.bars
-		}) : S("p", { children: j(g ? "table.noTime" : "table.empty") })
+		}) : l("p", { children: j(_ ? "table.noTime" : "table.empty") })
 	});
 }
 function rl({ data: { selection: e } }, t) {
@@ -1514,9 +1514,9 @@ function il(e, t) {
 }
 // src/reports/parts/Tiles.tsx
 function al({ view: e }) {
-	return S("dl", {
+	return l("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => S(ol, {
+		children: e.tab.tiles.map((t) => l(ol, {
 			view: e,
 			metric: t
 		}, t))
@@ -1524,121 +1524,121 @@ function al({ view: e }) {
 }
 function ol({ view: e, metric: t }) {
 	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && P(e.target, a);
-	return S("div", {
+	return l("div", {
 		class: i.heat,
 		"data-metric": t,
 		children: [
-			S("dt", { children: S(or, {
+			l("dt", { children: l(R, {
 				definition: r,
 				children: n
 			}) }),
-			S("dd", {
+			l("dd", {
 				class: "big",
-				children: [S(dr, { cell: i }), a === "duration" && i.value !== null && S("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [l(lr, { cell: i }), a === "duration" && i.value !== null && l("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			S("dd", { children: S(sl, {
+			l("dd", { children: l(sl, {
 				current: i.value,
 				previous: e.data.previousTotal?.metrics[t] ?? null,
 				kind: a
 			}) }),
-			o && S("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
+			o && l("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
 		]
 	});
 }
-function sl({ current: e, previous: t, kind: r }) {
-	if (t === null || t === 0 && r === "count" && e !== 0) return S(n, { children: j("change.none") });
-	let { direction: i, amount: a = "", isPoints: o } = an(e, t, r) ?? {};
-	return i === "same" ? S(n, { children: j("change.same") }) : S(n, { children: [
-		i && S("b", { children: [
-			S("span", {
+function sl({ current: e, previous: t, kind: n }) {
+	if (t === null || t === 0 && n === "count" && e !== 0) return l(T, { children: j("change.none") });
+	let { direction: r, amount: i = "", isPoints: a } = an(e, t, n) ?? {};
+	return r === "same" ? l(T, { children: j("change.same") }) : l(T, { children: [
+		r && l("b", { children: [
+			l("span", {
 				"aria-hidden": "true",
-				children: i === "up" ? "↑" : "↓"
+				children: r === "up" ? "↑" : "↓"
 			}),
-			S("span", {
+			l("span", {
 				class: "unseen",
-				children: j(`change.${i}`)
+				children: j(`change.${r}`)
 			}),
 			" ",
-			o ? j("change.points", { amount: a }) : a
+			a ? j("change.points", { amount: i }) : i
 		] }),
 		" ",
-		j("change.from", { value: N(t, r) })
+		j("change.from", { value: N(t, n) })
 	] });
 }
 // src/reports/Body.tsx
 var cl = 9e5;
 function ll({ view: e, isBusy: t }) {
 	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return S("div", {
+	return l("div", {
 		class: "report-body",
 		"aria-busy": t,
-		children: [S(dl, { data: n }), i ? S(eu, {
+		children: [l(dl, { data: n }), i ? l(eu, {
 			title: j("empty.title"),
 			text: j(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : S(ul, { view: e }, n.selection.tab)]
+		}) : l(ul, { view: e }, n.selection.tab)]
 	});
 }
 function ul({ view: e }) {
-	let { volume: t, trends: r, heatMap: i, tables: a, breakdowns: o } = e.tab, s = r.length && !t ? 1 : 0, c = o.slice(s), l = e.data.selection.tab === "satisfaction";
-	return S(n, { children: [
-		S(al, { view: e }),
-		t && S(el, {
+	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, s = a.slice(o), c = e.data.selection.tab === "satisfaction";
+	return l(T, { children: [
+		l(al, { view: e }),
+		t && l(el, {
 			view: e,
 			volume: t
 		}),
-		r.length > 0 && S(tl, { view: e }),
-		o.slice(0, s).map((t) => S(oa, {
+		n.length > 0 && l(tl, { view: e }),
+		a.slice(0, o).map((t) => l(ia, {
 			view: e,
 			metric: t,
 			half: !0
 		}, t)),
-		i && S(ic, {
+		r && l(ic, {
 			view: e,
-			metrics: i
+			metrics: r
 		}),
-		a.map((t) => S(nl, {
+		i.map((t) => l(nl, {
 			view: e,
 			layout: t,
-			half: l
+			half: c
 		}, t.title)),
-		c.map((t) => S(oa, {
+		s.map((t) => l(ia, {
 			view: e,
 			metric: t,
-			half: l || c.length > 1
+			half: c || s.length > 1
 		}, t))
 	] });
 }
-function dl({ data: { selection: e, previous: t, series: r, now: i } }) {
-	let { range: a, zone: o } = e, s = on(a, o), c = r.as_of ? Date.parse(r.as_of) : null, l = c === null ? "" : sn(c, o), u = Date.parse(r.to), d = c !== null && c < u && i - c > cl;
-	return S(n, { children: [
-		S("p", {
+function dl({ data: { selection: e, previous: t, series: n, now: r } }) {
+	let { range: i, zone: a } = e, o = on(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : sn(s, a), u = Date.parse(n.to), d = s !== null && s < u && r - s > cl;
+	return l(T, { children: [
+		l("p", {
 			class: "report-period soft small-text",
-			children: [S("span", { children: t ? j("period.compared", {
-				period: s,
-				previous: on(t, o)
-			}) : s }), S("span", { children: [
-				l && j("period.asOf", { time: l }),
+			children: [l("span", { children: t ? j("period.compared", {
+				period: o,
+				previous: on(t, a)
+			}) : o }), l("span", { children: [
+				c && j("period.asOf", { time: c }),
 				" ",
-				cs(Date.parse(r.from), u, i) && j("period.provisional")
+				ss(Date.parse(n.from), u, r) && j("period.provisional")
 			] })]
 		}),
-		r.backfilling && S("p", {
+		n.backfilling && l("p", {
 			class: "report-notice",
 			children: j("backfilling")
 		}),
-		d && S("p", {
+		d && l("p", {
 			class: "report-notice",
-			children: j("delayed", { time: l })
+			children: j("delayed", { time: c })
 		})
 	] });
 }
 function eu({ title: e, text: t, children: n }) {
-	return S("div", {
+	return l("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			S("h2", { children: e }),
-			S("p", { children: t }),
+			l("h2", { children: e }),
+			l("p", { children: t }),
 			n
 		]
 	});
@@ -1646,49 +1646,49 @@ function eu({ title: e, text: t, children: n }) {
 // src/reports/load.ts
 var tu = 6e4;
 async function nu(e, t) {
-	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: l, trends: u, tables: d, breakdowns: f, heatMap: p, tilesFromTable: m } = z[e.tab], h = ns(n, t, r), g = (t, n) => {
+	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: f, tilesFromTable: p } = V[e.tab], m = ts(n, t, r), h = (t, n) => {
 		let r = {
-			...ec(e),
+			...ds(e),
 			...n,
 			metrics: [...new Set(t)].join()
 		};
-		return c("GET /v1/statistics", {
+		return w("GET /v1/statistics", {
 			query: r,
 			timeoutMs: tu
 		});
-	}, _ = [
+	}, g = [
 		...o,
 		...s,
-		...f
-	], v = [
-		...u,
-		...l?.bars ?? [],
-		...l?.more ?? []
-	], y = d.length ? { of: a } : {
+		...d
+	], _ = [
+		...l,
+		...c?.bars ?? [],
+		...c?.more ?? []
+	], v = u.length ? { of: a } : {
 		of: a,
 		service: "",
 		channel: ""
-	}, [b, x, S, C, w] = await Promise.all([
-		g([..._, ...d.flatMap(({ columns: e }) => e)], y),
-		g([..._, ...v], { step: i }),
-		h ? g([...o, ...u], {
-			...h,
+	}, [y, b, x, S, C] = await Promise.all([
+		h([...g, ...u.flatMap(({ columns: e }) => e)], v),
+		h([...g, ..._], { step: i }),
+		m ? h([...o, ...l], {
+			...m,
 			step: i
 		}) : null,
-		h && m ? g(o, {
-			...h,
+		m && p ? h(o, {
+			...m,
 			of: a
 		}) : null,
-		p ? g(p, { step: "weekday_hour" }) : null
-	]), [T, E] = m ? [b.total, C?.total] : [x.total, S?.total];
+		f ? h(f, { step: "weekday_hour" }) : null
+	]), [T, E] = p ? [y.total, S?.total] : [b.total, x?.total];
 	return {
 		selection: e,
 		now: t,
-		previous: h,
-		table: b,
-		series: x,
-		previousSeries: S,
-		weekdays: w,
+		previous: m,
+		table: y,
+		series: b,
+		previousSeries: x,
+		weekdays: C,
 		total: T,
 		previousTotal: E
 	};
@@ -1704,103 +1704,103 @@ var ru = [
 	parquet: "Parquet"
 };
 async function au(e, t) {
-	let n = () => Promise.reject(new T(0)), r = { Authorization: `Bearer ${s.peek()?.token}` }, i = await fetch(new URL(e, nt), { headers: r }).catch(n);
-	if (!i.ok) throw new T(i.status, await i.json().catch(() => null));
+	let n = () => Promise.reject(new ee(0)), r = { Authorization: `Bearer ${m.peek()?.token}` }, i = await fetch(new URL(e, le), { headers: r }).catch(n);
+	if (!i.ok) throw new ee(i.status, await i.json().catch(() => null));
 	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
 		href: a,
 		download: t
 	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
-function ou({ selection: e, run: t }) {
-	let { range: n, zone: r, group: i, step: a, filters: o } = e, s = (e, r, i, a) => S("div", {
+function ou({ selection: e, run: n }) {
+	let { range: r, zone: i, group: a, step: o, filters: s } = e, c = (e, i, a, o) => l("div", {
 		class: "row",
-		children: [S("span", {
+		children: [l("span", {
 			class: "grow",
 			children: e
-		}), Object.entries(iu).map(([o, s]) => {
-			let c = `${i}?${X({
-				...a,
-				format: o,
-				bom: o === "csv" ? "true" : ""
-			})}`, l = () => au(c, `${r}_${n.from}_${n.to}.${o}`);
-			return S(oe, {
+		}), Object.entries(iu).map(([s, c]) => {
+			let u = `${a}?${ec({
+				...o,
+				format: s,
+				bom: s === "csv" ? "true" : ""
+			})}`, d = () => au(u, `${i}_${r.from}_${r.to}.${s}`);
+			return l(t, {
 				small: !0,
-				"aria-label": `${e}: ${s}`,
-				onClick: () => t(l),
-				children: s
-			}, o);
+				"aria-label": `${e}: ${c}`,
+				onClick: () => n(d),
+				children: c
+			}, s);
 		})]
-	}, r), c = (t, n, r) => s(t, `report-by-${n}`, "v1/statistics", {
-		...ec(e),
+	}, i), d = (t, n, r) => c(t, `report-by-${n}`, "v1/statistics", {
+		...ds(e),
 		...r
-	}), l = {
-		from: n.from,
-		to: n.to,
-		zone: r,
-		unit: o.unit
+	}), f = {
+		from: r.from,
+		to: r.to,
+		zone: i,
+		unit: s.unit
 	};
-	return S(ie, {
+	return l(ie, {
 		label: j("download"),
-		icon: d,
+		icon: tt,
 		worded: !0,
 		children: [
-			S("p", { children: j("download.report") }),
-			c(j("download.table", { dimension: j(`one.${i}`) }), i, { of: i }),
-			c(j("download.series"), a, { step: a }),
-			w.value && S("p", { children: j("download.datasets") }),
-			w.value && ru.map((e) => s(j(`download.${e}`), e, "v1/statistics/export", {
-				...l,
+			l("p", { children: j("download.report") }),
+			d(j("download.table", { dimension: j(`one.${a}`) }), a, { of: a }),
+			d(j("download.series"), o, { step: o }),
+			u.value && l("p", { children: j("download.datasets") }),
+			u.value && ru.map((e) => c(j(`download.${e}`), e, "v1/statistics/export", {
+				...f,
 				dataset: e
 			}))
 		]
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => A(e, { step: !0 }), su = [
+var $ = (e) => k(e, { step: !0 }), su = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function cu({ selection: e, defaultZone: t }) {
-	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
-		t,
+function cu({ selection: e, defaultZone: n }) {
+	let { tab: r, zone: i, time: a, threshold: o, filters: s } = e, c = new Set([
+		n,
 		...su,
-		r
+		i
 	]);
-	return S("div", {
+	return l("div", {
 		class: "report-filters",
 		role: "group",
 		"aria-label": j("filters"),
 		children: [
-			S(lu, { selection: e }),
-			z[n].filters.map((e) => S(uu, {
+			l(lu, { selection: e }),
+			V[r].filters.map((e) => l(uu, {
 				dimension: e,
-				filters: o
+				filters: s
 			}, e)),
-			Object.keys(o).length > 0 && S(oe, {
+			Object.keys(s).length > 0 && l(t, {
 				small: !0,
 				bare: !0,
-				onClick: () => $(Object.fromEntries(ti.map((e) => [e, ""]))),
+				onClick: () => $(Object.fromEntries(dr.map((e) => [e, ""]))),
 				children: j("filters.clear")
 			}),
-			S("span", { class: "grow" }),
-			ls(n) && (n === "queues" || a) && S(Z, {
+			l("span", { class: "grow" }),
+			cs(r) && (r === "queues" || o) && l(Z, {
 				label: j("threshold"),
-				value: a,
-				isActive: a !== "",
-				options: [["", j("threshold.configured")], ...B.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
+				value: o,
+				isActive: o !== "",
+				options: [["", j("threshold.configured")], ...H.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			S(Z, {
+			l(Z, {
 				label: j("zone"),
-				value: r,
-				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
+				value: i,
+				options: [...c].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			S(tc, {
+			l(tc, {
 				label: j("time"),
-				value: i,
+				value: a,
 				options: [["clock", j("time.clock")], ["business", j("time.business")]],
 				onChange: (e) => $({ time: e })
 			})
@@ -1808,37 +1808,37 @@ function cu({ selection: e, defaultZone: t }) {
 	});
 }
 function lu({ selection: { preset: e, range: t } }) {
-	let r = {
+	let n = {
 		range: "",
 		from: t.from,
 		to: t.to
-	}, i = (e) => S("input", {
+	}, r = (e) => l("input", {
 		type: "date",
 		class: "field",
 		"aria-label": j(`range.${e}`),
 		value: t[e],
-		onChange: ({ currentTarget: { value: t } }) => la(t) && A({
-			...r,
+		onChange: ({ currentTarget: { value: t } }) => ca(t) && k({
+			...n,
 			[e]: t
 		})
 	});
-	return S(n, { children: [S(Z, {
+	return l(T, { children: [l(Z, {
 		label: j("range"),
 		value: e,
-		options: [...lo, "custom"].map((e) => [e, j(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? r : {
+		options: [...co, "custom"].map((e) => [e, j(`range.${e}`)]),
+		onChange: (e) => $(e === "custom" ? n : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), e === "custom" && [i("from"), i("to")]] });
+	}), e === "custom" && [r("from"), r("to")]] });
 }
 function uu({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !w.value ? [] : ir(e, t.unit);
+	let n = t[e] ?? "", r = e === "agent" && !u.value ? [] : ir(e, t.unit);
 	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
 	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), S(Z, {
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), l(Z, {
 		label: j(`one.${e}`),
 		value: n,
 		isActive: n !== "",
@@ -1862,8 +1862,8 @@ var du = {
 	"not_ready_time",
 	"not_ready_reasons"
 ], nd = class {
-	constructor(e, t) {
-		_(this, "data", void 0), _(this, "tab", void 0), _(this, "target", void 0), _(this, "totalScope", void 0), _(this, "metrics", void 0), this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = tt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+	constructor(t, n) {
+		e(this, "data", void 0), e(this, "tab", void 0), e(this, "target", void 0), e(this, "totalScope", void 0), e(this, "metrics", void 0), this.data = t, this.tab = V[t.selection.tab], this.metrics = new Map([...n.metrics, ...n.breakdowns].map((e) => [e.name, e])), this.target = it(t.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: t.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
@@ -1883,20 +1883,20 @@ var du = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? le(i, r) : ""
+			heat: e === "service_level" ? ce(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
 		let r = this.kind(e), i = ed[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
-			...ec(this.data.selection),
+			...ds(this.data.selection),
 			...n
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
 			text: t !== null && td.includes(e) ? rn(t) : N(t, r),
-			href: c ? `${ce("history")}?${X(s)}` : void 0
+			href: c ? `${se("history")}?${ec(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
@@ -1909,20 +1909,20 @@ var du = {
 	}
 }, rd = 6e4, id = 1e4, ad = 31;
 function od({ who: e }) {
-	let t = p(() => new D(e, {
+	let t = _(() => new te(e, {
 		store: new E("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void m()
+		onConnect: () => void v()
 	}), []);
-	ot(() => (t.start(), () => t.stop()), []);
-	let r = x(!1), i = it(() => cd(r, c("GET /v1/statistics/metrics", {})), "");
-	return S(re, {
+	r(() => (t.start(), () => t.stop()), []);
+	let n = c(!1), i = x(() => cd(n, w("GET /v1/statistics/metrics", {})), "");
+	return l(ne, {
 		page: "reports",
 		socket: t,
-		children: S("main", {
+		children: l("main", {
 			class: "reports",
 			onClick: sd,
-			children: i.data.value ? S(ud, { catalog: i.data.value }) : S(n, { children: [S("h1", { children: j("title") }), i.problem.value ? S(tf, { problem: i.problem.value }) : S(dd, { isRetrying: r.value })] })
+			children: i.data.value ? l(ud, { catalog: i.data.value }) : l(T, { children: [l("h1", { children: j("title") }), i.problem.value ? l(tf, { problem: i.problem.value }) : l(dd, { isRetrying: n.value })] })
 		})
 	});
 }
@@ -1931,101 +1931,101 @@ function sd(e) {
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
 	let n = Object.keys(O.value).map((e) => [e, ""]);
-	A(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	k(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
 async function cd(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof T && t.retryable, t;
+		throw e.value = t instanceof ee && t.retryable, t;
 	}
 }
-function ld(t) {
-	let n = x(!1), [r, i] = v(0), { data: o, problem: s } = it(async () => t.error ? null : cd(n, nu(t, e.now())), JSON.stringify(t), r), c = a(null);
-	return (o.value || s.value) && (c.current = o.value), ot(() => {
-		let { series: e, now: r = 0 } = o.value ?? {}, a = e && Date.parse(e.to) > r - 864e5, s = K(t.range.from, t.range.to) <= ad;
-		if (!e?.backfilling && !(a && s)) return;
-		let c = setInterval(() => document.hidden || n.peek() || i((e) => e + 1), e?.backfilling && s ? id : rd);
+function ld(e) {
+	let t = c(!1), [n, i] = A(0), { data: a, problem: o } = x(async () => e.error ? null : cd(t, nu(e, re.now())), JSON.stringify(e), n), s = f(null);
+	return (a.value || o.value) && (s.current = a.value), r(() => {
+		let { series: n, now: r = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > r - 864e5, s = q(e.range.from, e.range.to) <= ad;
+		if (!n?.backfilling && !(o && s)) return;
+		let c = setInterval(() => document.hidden || t.peek() || i((e) => e + 1), n?.backfilling && s ? id : rd);
 		return () => clearInterval(c);
-	}, [o.value]), {
-		loaded: c.current,
-		isBusy: !o.value,
-		problem: s.value,
-		isRetrying: n.value
+	}, [a.value]), {
+		loaded: s.current,
+		isBusy: !a.value,
+		problem: o.value,
+		isRetrying: t.value
 	};
 }
-function ud({ catalog: t }) {
-	let r = ds(O.value, {
-		zone: t.zone,
-		now: e.now(),
-		isSupervisor: w.value
-	}), { loaded: i, isBusy: a, problem: o, isRetrying: s } = ld(r), c = te(ef), l = () => r.error ? S(eu, {
+function ud({ catalog: e }) {
+	let t = us(O.value, {
+		zone: e.zone,
+		now: re.now(),
+		isSupervisor: u.value
+	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = ld(t), o = ot(ef), s = () => t.error ? l(eu, {
 		title: j("error.title"),
-		text: j(`error.${r.error}`, { count: so })
-	}) : o ? S(tf, { problem: o }) : i ? S(ll, {
-		view: new nd(i, t),
-		isBusy: a
-	}) : S(dd, { isRetrying: s }), u = [i && s && j("retrying"), c.error.value && j("download.failed", { reason: c.error.value })];
-	return S(n, { children: [
-		S("header", { children: [
-			S("h1", { children: j("title") }),
-			S("nav", {
+		text: j(`error.${t.error}`, { count: oo })
+	}) : i ? l(tf, { problem: i }) : n ? l(ll, {
+		view: new nd(n, e),
+		isBusy: r
+	}) : l(dd, { isRetrying: a }), c = [n && a && j("retrying"), o.error.value && j("download.failed", { reason: o.error.value })];
+	return l(T, { children: [
+		l("header", { children: [
+			l("h1", { children: j("title") }),
+			l("nav", {
 				class: "report-tabs",
 				"aria-label": j("title"),
-				children: ri(w.value).map((e) => S("a", {
-					href: `?${X({
+				children: ti(u.value).map((e) => l("a", {
+					href: `?${ec({
 						...O.value,
 						tab: e
 					})}`,
-					"aria-current": e === r.tab ? "page" : void 0,
-					children: j(e === "agents" && !w.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === t.tab ? "page" : void 0,
+					children: j(e === "agents" && !u.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			S("span", {
+			l("span", {
 				class: "soft",
 				role: "status",
-				children: c.busy.value && j("download.busy")
+				children: o.busy.value && j("download.busy")
 			}),
-			t.sample && S("span", {
+			e.sample && l("span", {
 				class: "chip",
 				children: j("sample")
 			}),
-			!r.error && S(ou, {
-				selection: r,
-				run: c.run
+			!t.error && l(ou, {
+				selection: t,
+				run: o.run
 			})
 		] }),
-		S(cu, {
-			selection: r,
-			defaultZone: t.zone
+		l(cu, {
+			selection: t,
+			defaultZone: e.zone
 		}),
-		u.some(Boolean) && S("p", {
+		c.some(Boolean) && l("p", {
 			class: "report-notice",
 			role: "alert",
-			children: u.filter(Boolean).join(" ")
+			children: c.filter(Boolean).join(" ")
 		}),
-		l()
+		s()
 	] });
 }
 function dd({ isRetrying: e }) {
-	return S("p", {
+	return l("p", {
 		class: "report-state",
 		role: "status",
 		children: j(e ? "retrying" : "loading")
 	});
 }
 function ef(e) {
-	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ee(e.detail ?? "") }) : y(e);
+	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: de(e.detail ?? "") }) : a(e);
 }
 function tf({ problem: e }) {
-	return e.code === "level_too_low" ? S(eu, {
+	return e.code === "level_too_low" ? l(eu, {
 		title: j("level.title"),
 		text: j("level.text")
-	}) : S(eu, {
+	}) : l(eu, {
 		title: j("error.title"),
 		text: ef(e.details),
-		children: location.search && S("a", {
+		children: location.search && l("a", {
 			href: "?",
 			children: j("error.reset")
 		})
@@ -2033,7 +2033,7 @@ function tf({ problem: e }) {
 }
 // src/reports/main.tsx
 var nf = document.getElementById("page");
-await rt(navigator.languages, et), nf && C(S(function() {
-	let e = s.value;
-	return e ? S(od, { who: e }, e.agent) : S(de, {});
+await C(navigator.languages, rt), nf && d(l(function() {
+	let e = m.value;
+	return e ? l(od, { who: e }, e.agent) : l(ue, {});
 }, {}), nf);

@@ -1,4 +1,4 @@
-// src/responses/i18n/de.ts
+// src/admin/responses/i18n/de.ts
 var e = {
 	title: "Standardantworten",
 	find: "Antwort finden",

@@ -1,6 +1,6 @@
-import { A as e, At as t, Bn as n, Gt as r, Ht as i, Mn as a, Mt as o, Qt as s, S as c, Tn as l, Tt as u, U as d, Ut as f, V as p, Vn as m, Xt as h, Yt as g, a as _, an as v, bn as y, c as b, d as x, en as S, jn as C, k as w, lt as T, mn as E, nt as D, o as O, on as k, rn as A, wn as j, xn as ee, zn as M } from "./shared.js";
-// src/responses/i18n.ts
-var N = ee({
+import { $t as e, A as t, Bn as n, C as r, En as i, Et as a, H as o, Hn as s, Kt as c, Mn as l, Nn as u, Nt as d, Sn as f, Tn as p, Ut as m, Vn as h, W as g, Wt as _, Xt as v, Zt as y, a as b, c as x, d as S, hn as C, in as w, j as T, jt as E, o as D, on as O, rt as k, sn as A, tn as j, ut as ee, xn as M } from "./shared.js";
+// src/admin/responses/i18n.ts
+var N = f({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = ee({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => y(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => M(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -46,33 +46,33 @@ var N = ee({
 	"tr",
 	"zh"
 ];
-function F({ wording: t, onChange: r }) {
-	let i = (e, n) => r({ text: {
-		...t.text,
-		[e]: n
+function F({ wording: e, onChange: t }) {
+	let n = (n, r) => t({ text: {
+		...e.text,
+		[n]: r
 	} });
-	return u(n, { children: [
-		Object.entries(t.text).map(([t, n]) => u(e, {
+	return a(h, { children: [
+		Object.entries(e.text).map(([e, t]) => a(T, {
 			lines: 4,
-			label: t ? N("text.in", { language: E(t) }) : N("text"),
-			value: n,
-			onInput: ({ currentTarget: e }) => i(t, e.value)
-		}, t)),
-		u("div", {
+			label: e ? N("text.in", { language: C(e) }) : N("text"),
+			value: t,
+			onInput: ({ currentTarget: t }) => n(e, t.value)
+		}, e)),
+		a("div", {
 			class: "row wraps",
-			children: [u("select", {
+			children: [a("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && i(e.value, ""),
-				children: [u("option", {
+				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
+				children: [a("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((e) => !(e in t.text)).map((e) => u("option", {
+				}), P.filter((t) => !(t in e.text)).map((e) => a("option", {
 					value: e,
-					children: E(e)
+					children: C(e)
 				}, e))]
-			}), u("p", {
+			}), a("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,44 +80,44 @@ function F({ wording: t, onChange: r }) {
 				})
 			})]
 		}),
-		u("div", {
+		a("div", {
 			class: "pair",
-			children: [u(e, {
+			children: [a(T, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
-				value: t.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => r({ shortcut: e.value })
-			}), u(e, {
+				value: e.shortcut ?? "",
+				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
+			}), a(T, {
 				label: N("category"),
 				hint: N("optional"),
-				value: t.category ?? "",
-				onInput: ({ currentTarget: e }) => r({ category: e.value })
+				value: e.category ?? "",
+				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		u(I, {
-			wording: t,
-			onChange: r
+		a(I, {
+			wording: e,
+			onChange: t
 		})
 	] });
 }
-function I({ wording: { units: e = [] }, onChange: n }) {
-	let r = new Map(t.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
-	return u("fieldset", { children: [u("legend", { children: [
-		u("b", { children: N("units") }),
+function I({ wording: { units: e = [] }, onChange: t }) {
+	let n = new Map(E.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return a("fieldset", { children: [a("legend", { children: [
+		a("b", { children: N("units") }),
 		" ",
-		f.value && u("span", {
+		_.value && a("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), u("div", {
+	] }), a("div", {
 		class: "row wraps",
-		children: [...new Set([...r.keys(), ...e])].map((t) => u("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => a("label", {
 			class: "row",
-			children: [u("input", {
+			children: [a("input", {
 				type: "checkbox",
 				checked: e.includes(t),
-				onChange: () => i(t)
-			}), r.get(t) || t]
+				onChange: () => r(t)
+			}), n.get(t) || t]
 		}, t))
 	})] });
 }
@@ -146,15 +146,15 @@ function V(e, t, n) {
 function H(e, t) {
 	return e.get(B(e, t));
 }
-// src/responses/library.ts
+// src/admin/responses/library.ts
 var U = 6, W = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
-	constructor(e) {
-		R(this, K), s(this, "entries", C(null)), s(this, "drafts", C(new Map())), z(this, G, void 0), V(G, this, new g("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+	constructor(t) {
+		R(this, K), e(this, "entries", l(null)), e(this, "drafts", l(new Map())), z(this, G, void 0), V(G, this, new v("sessionStorage", `holdfast.responses.${t}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,7 +164,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await i("GET /v1/responses/entries", {});
+		let e = await m("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
@@ -173,8 +173,8 @@ var U = 6, W = (e) => JSON.stringify(e && [
 			let r = W(this.entry(e)?.wording ?? null);
 			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof h && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
-			await A(S(r));
+			if (!(e instanceof y && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
+			await w(j(r));
 		}
 	}
 };
@@ -182,13 +182,13 @@ async function J(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
-	}, a = {
+	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: o } = await (t ? i("PUT /v1/responses/entries", {
-		...a,
+	}, { version: a } = await (t ? m("PUT /v1/responses/entries", {
+		...i,
 		body: t
-	}) : i("DELETE /v1/responses/entries", a)), s = t ? [{
+	}) : m("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -197,14 +197,14 @@ async function J(e, t) {
 		wording: t
 	}] : [];
 	this.entries.value = {
-		version: o,
-		responses: [...r.filter((t) => t.name !== e), ...s]
+		version: a,
+		responses: [...r.filter((t) => t.name !== e), ...o]
 	};
 }
-// src/responses/Editor.tsx
+// src/admin/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof h)) throw e;
-	return e.code === "malformed_field" ? v(e.message) : c(e.details);
+	if (!(e instanceof y)) throw e;
+	return e.code === "malformed_field" ? O(e.message) : r(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,12 +214,12 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: t.value?.units.map(({ unit: e }) => e) ?? [],
+	units: E.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !f.value) return N("units.needed");
+	if (a && !a.units?.length && !_.value) return N("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
 	if (t === "") return N("name.taken", { name: o });
@@ -229,105 +229,105 @@ async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 		from: s
 	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
-function te(t) {
-	let { library: n, name: r, open: i, saved: a } = t, [o, s] = [n.entry(r), n.drafts.value.get(r)], c = s ?? {
+function te(e) {
+	let { library: n, name: r, open: s, saved: c } = e, [l, u] = [n.entry(r), n.drafts.value.get(r)], d = u ?? {
 		name: r,
-		wording: o?.wording ?? Z(),
-		from: o?.wording ?? null
-	}, [f, m, h] = [
-		l(""),
-		l(!1),
-		l(!1)
-	], g = (e) => {
-		f.value = "", a.value = null, n.keep(r, e);
-	}, _ = async (e) => {
-		m.value ||= (m.value = !0, f.value = await Q(t, c, e).catch(Y), !1);
+		wording: l?.wording ?? Z(),
+		from: l?.wording ?? null
+	}, [f, p, m] = [
+		i(""),
+		i(!1),
+		i(!1)
+	], h = (e) => {
+		f.value = "", c.value = null, n.keep(r, e);
+	}, _ = async (t) => {
+		p.value ||= (p.value = !0, f.value = await Q(e, d, t).catch(Y), !1);
 	}, v = () => {
-		h.value && _(null), h.value = !h.value;
-	}, y = o?.editable === !1;
-	return u("form", {
-		"aria-busy": m,
+		m.value && _(null), m.value = !m.value;
+	}, y = l?.editable === !1;
+	return a("form", {
+		"aria-busy": p,
 		onSubmit: (e) => {
-			e.preventDefault(), _(X(c.wording));
+			e.preventDefault(), _(X(d.wording));
 		},
 		children: [
-			u("div", {
+			a("div", {
 				class: "row",
 				children: [
-					u("h2", {
+					a("h2", {
 						class: "grow cut",
 						dir: "auto",
 						children: r || N("new")
 					}),
-					o?.has_content && u("span", {
+					l?.has_content && a("span", {
 						class: "chip",
-						children: [u(D, {}), N("content")]
+						children: [a(k, {}), N("content")]
 					}),
-					o?.file && u("span", {
+					l?.file && a("span", {
 						class: "chip",
-						children: [u(p, {}), o.file]
+						children: [a(o, {}), l.file]
 					}),
-					u(w, {
+					a(t, {
 						bare: !0,
-						icon: d,
+						icon: g,
 						iconLabel: N("back"),
 						onClick: () => {
-							i.value = null;
+							s.value = null;
 						}
 					})
 				]
 			}),
-			u("fieldset", {
-				disabled: y || m.value,
-				children: [r === "" && u(e, {
+			a("fieldset", {
+				disabled: y || p.value,
+				children: [r === "" && a(T, {
 					label: N("name"),
 					required: !0,
-					value: c.name,
-					onInput: ({ currentTarget: e }) => g({
-						...c,
+					value: d.name,
+					onInput: ({ currentTarget: e }) => h({
+						...d,
 						name: e.value
 					})
-				}), u(F, {
-					wording: c.wording,
-					onChange: (e) => g({
-						...c,
+				}), a(F, {
+					wording: d.wording,
+					onChange: (e) => h({
+						...d,
 						wording: {
-							...c.wording,
+							...d.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			f.value && u("p", {
+			f.value && a("p", {
 				class: "refusal",
 				role: "alert",
 				children: f
 			}),
-			y ? u("p", {
+			y ? a("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : u("div", {
+			}) : a("div", {
 				class: "row wraps",
 				children: [
-					u(w, {
+					a(t, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					s && u(w, {
+					u && a(t, {
 						bare: !0,
-						onClick: () => g(null),
+						onClick: () => h(null),
 						children: N("discard")
 					}),
-					u("span", {
+					a("span", {
 						class: "grow soft",
 						role: "status",
-						children: a.value === r && N("saved")
+						children: c.value === r && N("saved")
 					}),
-					o && u(w, {
-						bare: !h.value,
+					l && a(t, {
+						bare: !m.value,
 						onClick: v,
-						children: N(h.value ? "delete.sure" : "delete")
+						children: N(m.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -335,120 +335,120 @@ function te(t) {
 	});
 }
 function ne({ who: e }) {
-	let t = a(() => new q(e.agent), []), n = l([...t.drafts.peek().keys()].at(-1) ?? null), r = l(null), i = l(""), s = async () => {
-		await o(), i.value = await t.load().then(() => "", Y);
-	}, c = a(() => new _(e, {
-		store: new g("sessionStorage", "holdfast.responses."),
+	let t = u(() => new q(e.agent), []), r = i([...t.drafts.peek().keys()].at(-1) ?? null), o = i(null), s = i(""), c = async () => {
+		await d(), s.value = await t.load().then(() => "", Y);
+	}, l = u(() => new b(e, {
+		store: new v("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void s()
+		onConnect: () => void c()
 	}), []);
-	M(() => (c.start(), () => c.stop()), []);
-	let d = t.entries.value;
-	return u(b, {
+	n(() => (l.start(), () => l.stop()), []);
+	let f = t.entries.value;
+	return a(x, {
 		page: "responses",
-		socket: c,
-		status: d && u("span", { children: N("version", { version: d.version }) }),
-		children: u("main", {
-			class: `library ${n.value === null ? "" : "edits"}`,
+		socket: l,
+		status: f && a("span", { children: N("version", { version: f.version }) }),
+		children: a("main", {
+			class: `library ${r.value === null ? "" : "edits"}`,
 			children: [
-				u("h1", {
+				a("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				d ? u(ae, {
+				f ? a(ae, {
 					library: t,
-					open: n
-				}) : u("p", {
+					open: r
+				}) : a("p", {
 					class: "empty",
 					role: "alert",
-					children: i
+					children: s
 				}),
-				u("div", {
+				a("div", {
 					class: "leaf",
-					children: d && (n.value === null ? u("p", {
+					children: f && (r.value === null ? a("p", {
 						class: "empty",
 						children: N("choose")
-					}) : u(te, {
+					}) : a(te, {
 						library: t,
-						name: n.value,
-						open: n,
-						saved: r
-					}, n.value))
+						name: r.value,
+						open: r,
+						saved: o
+					}, r.value))
 				})
 			]
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => x([
+var re = ({ name: e, wording: t }) => S([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function ae({ library: e, open: t }) {
-	let n = l(""), r = x(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
-	return u("div", {
+function ae({ library: e, open: n }) {
+	let r = i(""), o = S(r.value), s = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(o)).sort(ie);
+	return a("div", {
 		class: "entries",
 		children: [
-			u("div", {
+			a("div", {
 				class: "row",
-				children: [u("input", {
+				children: [a("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
 					placeholder: N("find"),
 					onInput: ({ currentTarget: e }) => {
-						n.value = e.value;
+						r.value = e.value;
 					}
-				}), u(w, {
-					icon: T,
+				}), a(t, {
+					icon: ee,
 					onClick: () => {
-						t.value = "";
+						n.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			i.length === 0 && u("p", {
+			s.length === 0 && a("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			u("ul", { children: i.map(({ name: n, wording: r }) => u("li", { children: u("button", {
+			a("ul", { children: s.map(({ name: t, wording: r }) => a("li", { children: a("button", {
 				type: "button",
-				"aria-current": t.value === n || void 0,
+				"aria-current": n.value === t || void 0,
 				onClick: () => {
-					t.value = n;
+					n.value = t;
 				},
-				children: [u("span", {
+				children: [a("span", {
 					class: "row",
 					children: [
-						u("b", {
+						a("b", {
 							class: "cut",
 							dir: "auto",
-							children: n
+							children: t
 						}),
-						r.shortcut && u("kbd", { children: ["/", r.shortcut] }),
-						u("span", { class: "grow" }),
-						u("span", {
+						r.shortcut && a("kbd", { children: ["/", r.shortcut] }),
+						a("span", { class: "grow" }),
+						a("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? N("unsaved") : r.category
+							children: e.drafts.value.has(t) ? N("unsaved") : r.category
 						})
 					]
-				}), u("span", {
+				}), a("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
 				})]
-			}) }, n)) })
+			}) }, t)) })
 		]
 	});
 }
-// src/responses/main.tsx
+// src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await j(navigator.languages, k), $ && m(u(
-	// src/responses/Responses.tsx
+await p(navigator.languages, A), $ && s(a(
+	// src/admin/responses/Responses.tsx
 	function() {
-		let e = r.value;
-		return e ? u(ne, { who: e }, e.agent) : u(O, {});
+		let e = c.value;
+		return e ? a(ne, { who: e }, e.agent) : a(D, {});
 	},
 	{}
 ), $);

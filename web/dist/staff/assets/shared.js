@@ -1298,6 +1298,7 @@ var ao = {
 	"page.responses": "Responses",
 	"page.history": "History",
 	"page.reports": "Reports",
+	"page.admin": "Admin",
 	"self.menu": "{name}: sign out",
 	"self.signOut": "Sign out",
 	"status.keys": "Shortcuts:",
@@ -1339,6 +1340,8 @@ var ao = {
 	"refused.alreadySent": "A message to a channel cannot be retracted.",
 	"refused.retractExpired": "It is too late to retract this message.",
 	"refused.noIdentifier": "This visitor cannot be blocked, because they gave no email address, phone number or customer number.",
+	"refused.onHold": "A legal hold protects this conversation.",
+	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
 }, oo = ["en", "de"], V = pi(ao, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
@@ -1779,17 +1782,29 @@ var cl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Q("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), dl = $(() => Q(S, { children: [Q("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Q("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), fl = $(() => Q(S, { children: [Q("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Q("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), pl = $(() => Q("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ml = $(() => Q("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), hl = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), dl = $(() => Q(S, { children: [Q("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Q("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), fl = $(() => Q(S, { children: [Q("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Q("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), pl = $(() => Q("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ml = $(() => Q(S, { children: [
+	Q("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
+	Q("circle", {
+		cx: "9.8",
+		cy: "5",
+		r: "1.8"
+	}),
+	Q("circle", {
+		cx: "6",
+		cy: "11",
+		r: "1.8"
+	})
+] })), hl = $(() => Q("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), gl = $(() => Q(S, { children: [Q("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Q("path", { d: "M10.4 10.4 14 14" })] })), gl = $(() => Q(S, { children: [Q("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Q("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), _l = $(() => Q(S, { children: [Q("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Q("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), eu = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M10.4 10.4 14 14" })] })), _l = $(() => Q(S, { children: [Q("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Q("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), eu = $(() => Q(S, { children: [Q("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Q("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), tu = $(() => Q(S, { children: [Q("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Q("path", { d: "M2 6.3h12" })] })), tu = $(() => Q(S, { children: [Q("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Q("path", { d: "M14 2.5 6.3 9.1" })] })), nu = $(() => Q(S, { children: [
+}), Q("path", { d: "M2 6.3h12" })] })), nu = $(() => Q(S, { children: [Q("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Q("path", { d: "M14 2.5 6.3 9.1" })] })), ru = $(() => Q(S, { children: [
 	Q("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1803,17 +1818,17 @@ var cl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Q("path", { d: "M11.2 4.8h0" })
-] })), ru = $(() => Q(S, { children: [Q("rect", {
+] })), iu = $(() => Q(S, { children: [Q("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Q("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), iu = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), au = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Q("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), au = $(() => Q(S, { children: [
+}), Q("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ou = $(() => Q(S, { children: [
 	Q("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Q("rect", {
 		x: "2",
@@ -1829,67 +1844,67 @@ var cl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), ou = $(() => Q("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), su = $(() => Q("path", {
+] })), su = $(() => Q("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), cu = $(() => Q("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), cu = $(() => Q(S, { children: [Q("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Q("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), lu = $(() => Q("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), uu = $(() => Q("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), du = $(() => Q(S, { children: [Q("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Q("circle", {
+})), lu = $(() => Q(S, { children: [Q("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Q("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), uu = $(() => Q("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), du = $(() => Q("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), fu = $(() => Q(S, { children: [Q("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), fu = $(() => Q(S, { children: [Q("rect", {
+})] })), pu = $(() => Q(S, { children: [Q("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Q("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), pu = $(() => Q("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), mu = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), mu = $(() => Q("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), hu = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Q("path", { d: "M8 4.8V8l2.2 1.4" })] })), hu = $(() => Q("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), gu = $(() => Q("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), _u = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M8 4.8V8l2.2 1.4" })] })), gu = $(() => Q("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), _u = $(() => Q("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ed = $(() => Q(S, { children: [Q("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Q("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ed = $(() => Q("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), td = $(() => Q("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), nd = $(() => Q("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), rd = $(() => Q("path", {
+}), Q("path", { d: "M9.3 5.3l-2.6 5.4" })] })), td = $(() => Q("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), nd = $(() => Q("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), rd = $(() => Q("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), id = $(() => Q("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), id = $(() => Q(S, { children: [Q("circle", {
+})), ad = $(() => Q(S, { children: [Q("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Q("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), ad = $(() => Q("path", { d: "M8 3v10M3 8h10" })), od = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), od = $(() => Q("path", { d: "M8 3v10M3 8h10" })), sd = $(() => Q(S, { children: [Q("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Q("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), sd = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), cd = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Q("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), cd = $(() => Q("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ld = $(() => Q("path", { d: "M4 4l8 8M12 4l-8 8" })), ud = $(() => Q("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), dd = $(() => Q("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), fd = $(() => Q(S, { children: [Q("rect", {
+}), Q("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ld = $(() => Q("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ud = $(() => Q("path", { d: "M4 4l8 8M12 4l-8 8" })), dd = $(() => Q("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), fd = $(() => Q("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), pd = $(() => Q(S, { children: [Q("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Q("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), pd = $(() => Q("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), md = $(() => Q("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), hd = $(() => Q("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), gd = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), md = $(() => Q("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), hd = $(() => Q("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), gd = $(() => Q("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), _d = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Q("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), _d = $(() => Q("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), ef = $(() => Q("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), tf = $(() => Q("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), nf = $(() => Q("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), rf = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), ef = $(() => Q("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), tf = $(() => Q("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), nf = $(() => Q("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), rf = $(() => Q("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), af = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Q("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), af = $(() => Q("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), of = $(() => Q(S, { children: [Q("circle", {
+}), Q("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), of = $(() => Q("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), sf = $(() => Q(S, { children: [Q("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
 }), Q("path", { d: "m4 4 8 8" })] }));
 // src/ui/index.tsx
-function sf({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+function cf({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1908,7 +1923,7 @@ function sf({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a,
 		children: [r && Q(r, {}), a]
 	});
 }
-function cf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function lf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = mt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -1958,7 +1973,7 @@ function cf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function lf({ name: e, highlighted: t, icon: n, class: r }) {
+function uf({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Q("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1967,17 +1982,17 @@ function lf({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var uf = 5e3, df = L(G.now()), ff = L(!0), pf = L(G.now());
-function mf(e) {
+var df = 5e3, ff = L(G.now()), pf = L(!0), mf = L(G.now());
+function hf(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		ff.value = Date.now() - (n || t) < uf, n && (pf.value = n + G.skew), ff.value && (df.value = G.now());
+		pf.value = Date.now() - (n || t) < df, n && (mf.value = n + G.skew), pf.value && (ff.value = G.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var hf = (e) => Math.max(0, Math.floor((df.value - Date.parse(e)) / 1e3)), gf = {
+var gf = (e) => Math.max(0, Math.floor((ff.value - Date.parse(e)) / 1e3)), _f = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2011,14 +2026,16 @@ var hf = (e) => Math.max(0, Math.floor((df.value - Date.parse(e)) / 1e3)), gf = 
 	already_sent: "refused.alreadySent",
 	retract_expired: "refused.retractExpired",
 	no_identifier: "refused.noIdentifier",
+	on_hold: "refused.onHold",
+	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function _f(e) {
-	let t = e.code && gf[e.code];
+function ep(e) {
+	let t = e.code && _f[e.code];
 	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ua(e);
 }
 // src/staff/requests.ts
-var ep = (e, t = _f) => e instanceof q ? t(e.details) : String(e), tp = class {
+var tp = (e, t = ep) => e instanceof q ? t(e.details) : String(e), np = class {
 	constructor(e) {
 		K(this, "data", L(null)), K(this, "problem", L(null)), K(this, "read", void 0), K(this, "generation", 0), this.read = e;
 	}
@@ -2043,11 +2060,11 @@ var ep = (e, t = _f) => e instanceof q ? t(e.details) : String(e), tp = class {
 		this.generation += 1;
 	}
 };
-function np(e, t, n = null) {
-	let r = dt(() => new tp(e), [t]);
+function rp(e, t, n = null) {
+	let r = dt(() => new np(e), [t]);
 	return ct(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function rp(e = _f) {
+function ip(e = ep) {
 	let t = R(!1), n = R("");
 	return {
 		busy: t,
@@ -2058,7 +2075,7 @@ function rp(e = _f) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = ep(t, e), !1;
+				return n.value = tp(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2066,10 +2083,10 @@ function rp(e = _f) {
 	};
 }
 // src/conversation/events.ts
-function ip(e) {
+function ap(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function ap(e) {
+function op(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2078,13 +2095,13 @@ function ap(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var op = {
+var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), cp = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, sp = ({ kind: e }) => op[e] ?? !0, cp = 4, lp = 24e4, up = go, dp = class {
+}, lp = ({ kind: e }) => cp[e] ?? !0, up = 4, dp = 24e4, fp = go, pp = class {
 	constructor(e, t, n = "") {
 		K(this, "uploads", L([])), K(this, "limits", L(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
@@ -2094,7 +2111,7 @@ var op = {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await up("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await fp("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2132,7 +2149,7 @@ var op = {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = up("GET /v1/sessions/{session}/files/{seq}", {
+		let r = fp("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2145,11 +2162,11 @@ var op = {
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + lp
+			until: Date.now() + dp
 		}), r;
 	}
 	remove(e) {
-		return up("DELETE /v1/sessions/{session}/files/{seq}", {
+		return fp("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2166,7 +2183,7 @@ var op = {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= cp && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= up && !!n?.status;
 				n && mo(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2188,7 +2205,7 @@ var op = {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...fp(t),
+					...mp(t),
 					status: e
 				});
 			}, this.current = {
@@ -2198,7 +2215,7 @@ var op = {
 		});
 	}
 };
-function fp(e) {
+function mp(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2206,11 +2223,11 @@ function fp(e) {
 	}
 }
 // src/conversation/model.ts
-var pp = 30, mp = 8e3, hp = 9e5, gp = class {
+var hp = 30, gp = 8e3, _p = class {
 	constructor(e) {
-		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", L([])), K(this, "parties", L(new Map())), K(this, "outbox", L([])), K(this, "typists", L(new Map())), K(this, "answers", L(new Map())), K(this, "originals", L(new Map())), K(this, "read", L(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
+		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", L([])), K(this, "parties", L(new Map())), K(this, "outbox", L([])), K(this, "typists", L(new Map())), K(this, "answers", L(new Map())), K(this, "originals", L(new Map())), K(this, "read", L(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new dp(t, e.token, e.through) : null, this.thread = new cs({
+		this.options = e, this.session = t, this.files = e.token ? new pp(t, e.token, e.through) : null, this.thread = new cs({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2224,7 +2241,7 @@ var pp = 30, mp = 8e3, hp = 9e5, gp = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || ls(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : ls(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2248,17 +2265,10 @@ var pp = 30, mp = 8e3, hp = 9e5, gp = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), mp))), (r.size || this.typists.value.size) && (this.typists.value = r);
-	}
-	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), hp);
-		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
-			let e = new Map(this.originals.value);
-			e.delete(t), this.originals.value = e;
-		}, r)));
+		}), gp))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => ip(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => ap(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2274,11 +2284,21 @@ var pp = 30, mp = 8e3, hp = 9e5, gp = class {
 	}
 	dispose() {
 		clearTimeout(this.flushTimer);
-		for (let e of [...this.typingTimers.values(), ...this.originalTimers.values()]) clearTimeout(e);
+		for (let e of this.typingTimers.values()) clearTimeout(e);
 		this.thread.dispose();
 	}
+	redact({ of: e, ranges: t }) {
+		this.eventList = this.eventList.map((n) => {
+			if (n.seq !== e || !("text" in n)) return n;
+			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
+			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
+				...s,
+				text: sp(s.text, t)
+			};
+		});
+	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), ip(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), ap(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2299,25 +2319,57 @@ var pp = 30, mp = 8e3, hp = 9e5, gp = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= pp ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), pp - e);
+		e >= hp ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), hp - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, _p = 4, em = 8;
-function tm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+}, em = 9e5, tm = class extends _p {
+	constructor(...e) {
+		super(...e), K(this, "originalTimers", new Map());
+	}
+	receive(e) {
+		return e.original ? (this.showOriginal(e.original), e.typing && this.setTyping(e.typing), !0) : super.receive(e);
+	}
+	showRedaction(e) {
+		let t = {
+			...e,
+			type: "message_redacted",
+			seq: 0,
+			at: "",
+			audience: "staff"
+		};
+		this.redact(t), this.options.onEvent?.(t), this.events.value = [...this.eventList];
+	}
+	dispose() {
+		for (let e of this.originalTimers.values()) clearTimeout(e);
+		super.dispose();
+	}
+	redact(e) {
+		super.redact(e), this.hideOriginal(e.of);
+	}
+	showOriginal(e) {
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), em);
+		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
+	}
+	hideOriginal(e) {
+		let t = new Map(this.originals.value);
+		t.delete(e) && (this.originals.value = t);
+	}
+}, nm = 4, rm = 8;
+function im({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + _p;
-		e.style.left = `${Math.max(em, Math.min(i, innerWidth - n - em))}px`, e.style.top = `${a + r > innerHeight - em ? Math.max(em, t.top - _p - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + nm;
+		e.style.left = `${Math.max(rm, Math.min(i, innerWidth - n - rm))}px`, e.style.top = `${a + r > innerHeight - rm ? Math.max(rm, t.top - nm - r) : a}px`;
 	};
 	return Q(S, { children: [Q("span", {
 		ref: l,
 		class: "opener",
-		children: Q(sf, {
+		children: Q(cf, {
 			small: !0,
 			bare: !!n,
 			popovertarget: c,
@@ -2337,7 +2389,7 @@ function tm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), nm(t));
+			t.matches(":popover-open") && (u(t), am(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2350,13 +2402,13 @@ function tm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function nm(e) {
+function am(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var rm = (e) => {
+var om = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && nm(t);
-}, im = {
+	t?.togglePopover() && am(t);
+}, sm = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2365,7 +2417,7 @@ var rm = (e) => {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, am = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => im[e] ?? e).trim(), om = [
+}, cm = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => sm[e] ?? e).trim(), lm = [
 	{
 		page: "",
 		icon: ul,
@@ -2389,17 +2441,23 @@ var rm = (e) => {
 	},
 	{
 		page: "responses",
-		icon: _u,
+		icon: ed,
 		word: "page.responses",
 		isShown: () => ps.value || ms.value
+	},
+	{
+		page: "admin",
+		icon: ml,
+		word: "page.admin",
+		isShown: () => ms.value
 	}
-], sm = (e) => new URL(e || ".", U).href, cm = "holdfast-desk", lm = "holdfast-beside", um = (e, t) => ({
-	href: `${sm(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? lm : t === "" ? cm : void 0
+], um = (e) => new URL(e || ".", U).href, dm = "holdfast-desk", fm = "holdfast-beside", pm = (e, t) => ({
+	href: `${um(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? fm : t === "" ? dm : void 0
 });
-function dm({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return ct(() => mf(() => t.lastReceivedAt), [t]), ct(() => {
-		e === "" && (window.name = cm);
+function mm({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return ct(() => hf(() => t.lastReceivedAt), [t]), ct(() => {
+		e === "" && (window.name = dm);
 	}, [e]), Q("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -2408,17 +2466,17 @@ function dm({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 				"aria-label": V("page.all"),
 				children: [
 					Q(ll, { class: "mark" }),
-					om.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Q("a", {
-						...um(e, t),
+					lm.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Q("a", {
+						...pm(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Q(n, { size: "large" }), Q("span", { children: V(r) })]
 					}, t)),
-					Q(pm, {})
+					Q(gm, {})
 				]
 			}),
 			a,
 			Q("footer", {
-				class: `status ${ff.value ? "" : "lost"}`,
+				class: `status ${pf.value ? "" : "lost"}`,
 				children: [
 					n,
 					Q("span", { class: "grow" }),
@@ -2432,26 +2490,26 @@ function dm({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 							Q("kbd", { children: "?" })
 						]
 					}),
-					Q(fm, { state: t.state.value })
+					Q(hm, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function fm({ state: e }) {
-	let t = ha(pf.value);
+function hm({ state: e }) {
+	let t = ha(mf.value);
 	return Q(S, { children: [Q("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Q("span", { class: `dot ${ff.value ? "on" : ""}` }), V(ff.value ? "status.current" : "status.lost", { time: t })]
+		children: [Q("span", { class: `dot ${pf.value ? "on" : ""}` }), V(pf.value ? "status.current" : "status.lost", { time: t })]
 	}), Q("span", {
 		class: "unseen",
 		role: "status",
-		children: ff.value ? "" : V("status.away")
+		children: pf.value ? "" : V("status.away")
 	})] });
 }
-function pm() {
+function gm() {
 	let e = Y.value?.nick ?? Y.value?.agent ?? "";
 	return Q("div", {
 		class: "self",
@@ -2460,7 +2518,7 @@ function pm() {
 			popovertarget: "self",
 			"aria-label": V("self.menu", { name: e }),
 			title: e,
-			children: Q(lf, {
+			children: Q(uf, {
 				name: e,
 				highlighted: !0
 			})
@@ -2471,7 +2529,7 @@ function pm() {
 			children: [Q("p", { children: Q("b", {
 				dir: "auto",
 				children: e
-			}) }), Q(sf, {
+			}) }), Q(cf, {
 				small: !0,
 				onClick: () => void sc(),
 				children: V("self.signOut")
@@ -2480,40 +2538,40 @@ function pm() {
 	});
 }
 // src/staff/sso/popup.ts
-var mm = "popup-", hm = 500, gm = () => window.parent !== window, _m = () => window.open("", "_blank", "popup,width=520,height=680");
-function eh(e) {
+var _m = "popup-", eh = 500, th = () => window.parent !== window, nh = () => window.open("", "_blank", "popup,width=520,height=680");
+function rh(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), hm);
+		}, i = setInterval(() => e.closed && n(null), eh);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var th = 45e3, nh = 1e3, rh = () => X("GET /v1/sign-in", { timeoutMs: th });
-async function ih(e) {
+var ih = 45e3, ah = 1e3, oh = () => X("GET /v1/sign-in", { timeoutMs: ih });
+async function sh(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function ah(e) {
+async function ch(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (gm()) return oh(e);
-	let t = await sh(e, W());
+	if (th()) return lh(e);
+	let t = await uh(e, W());
 	return "reason" in t ? t : (J.set("sso", t.pending), location.assign(t.url), null);
 }
-async function oh(e) {
-	let t = _m();
+async function lh(e) {
+	let t = nh();
 	if (!t) return { reason: "blocked" };
-	let n = await sh(e, mm + W());
+	let n = await uh(e, _m + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await eh(t);
-	return r ? lh(r, n.pending, rc) : { reason: "denied" };
+	let r = await rh(t);
+	return r ? fh(r, n.pending, rc) : { reason: "denied" };
 }
-async function sh(e, t) {
-	let n = await rh().catch(() => null);
+async function uh(e, t) {
+	let n = await oh().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -2531,7 +2589,7 @@ async function sh(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await ih(a),
+		code_challenge: await sh(a),
 		code_challenge_method: "S256",
 		...fs.get("signedOut") ? { max_age: "0" } : {}
 	};
@@ -2541,7 +2599,7 @@ async function sh(e, t) {
 		pending: o
 	};
 }
-async function ch() {
+async function dh() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -2549,16 +2607,16 @@ async function ch() {
 	}(e)) return;
 	let t = J.get("sso");
 	J.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
-	let n = await lh(e, t, nc);
+	let n = await fh(e, t, nc);
 	n && J.set("ssoFailure", n), location.reload();
 }
-async function lh(e, t, n) {
+async function fh(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, nh)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, ah)
 	};
 	try {
 		return n(await X("POST /v1/sign-in", {
@@ -2570,7 +2628,7 @@ async function lh(e, t, n) {
 				redirect: U.href,
 				device: ec()
 			},
-			timeoutMs: th
+			timeoutMs: ih
 		})), fs.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof q) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
@@ -2580,7 +2638,7 @@ async function lh(e, t, n) {
 	}
 }
 // src/staff/sso/i18n.ts
-var uh = {
+var ph = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2594,7 +2652,7 @@ var uh = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, dh = {
+}, mh = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2608,11 +2666,11 @@ var uh = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, fh = pi(uh, { de: async () => ({ default: dh }) }), ph = (e) => e && {
-	text: fh(e.reason),
+}, hh = pi(ph, { de: async () => ({ default: mh }) }), gh = (e) => e && {
+	text: hh(e.reason),
 	detail: e.detail
 };
-function mh() {
+function _h() {
 	return Q("main", {
 		class: "sign-in",
 		children: Q("div", {
@@ -2620,34 +2678,34 @@ function mh() {
 			children: [
 				Q(ll, { class: "mark" }),
 				Q("h1", { children: V("signIn.title") }),
-				Q(hh, {})
+				Q(eg, {})
 			]
 		})
 	});
 }
-function hh() {
+function eg() {
 	let { value: e } = R(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return ct(() => {
-		e && ch();
+		e && dh();
 	}, [e]), e ? Q("p", {
 		role: "status",
-		children: fh("finishing")
-	}) : Q(gh, {});
+		children: hh("finishing")
+	}) : Q(tg, {});
 }
-function gh() {
+function tg() {
 	let e = R(fs.get("methods")), t = R(null);
 	ct(() => {
-		t.value = ph(function() {
+		t.value = gh(function() {
 			let e = J.get("ssoFailure");
 			return J.remove("ssoFailure"), e;
-		}()), _o(rh).then((t) => {
+		}()), _o(oh).then((t) => {
 			fs.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = hs.value, i = r && (r === "sign_out_unconfirmed" ? fh("unconfirmed") : _f({ code: r })), a = Q(_h, {
+	let n = e.value?.providers ?? [], r = hs.value, i = r && (r === "sign_out_unconfirmed" ? hh("unconfirmed") : ep({ code: r })), a = Q(ng, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2660,29 +2718,29 @@ function gh() {
 				children: t.value.detail
 			})]
 		}),
-		n.map(({ provider: e, title: n }, r) => Q(sf, {
+		n.map(({ provider: e, title: n }, r) => Q(cf, {
 			primary: r === 0,
-			onClick: async () => t.value = ph(await ah(e)),
-			children: fh("continue", { title: n })
+			onClick: async () => t.value = gh(await ch(e)),
+			children: hh("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Q("p", {
 			class: "or soft",
-			children: fh("or")
+			children: hh("or")
 		}),
 		o ? Q("details", { children: [Q("summary", {
 			class: "soft",
-			children: fh("admins")
+			children: hh("admins")
 		}), a] }) : a
 	] });
 }
-function _h({ isMain: e, onTrouble: t }) {
+function ng({ isMain: e, onTrouble: t }) {
 	let n = R(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
 			await tc(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof q) || e.status === 0 ? V("signIn.silent") : _f(e.details)), n.value = !1;
+			t(!(e instanceof q) || e.status === 0 ? V("signIn.silent") : ep(e.details)), n.value = !1;
 		}
 	};
 	return Q("form", {
@@ -2691,7 +2749,7 @@ function _h({ isMain: e, onTrouble: t }) {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			Q(cf, {
+			Q(lf, {
 				label: V("signIn.name"),
 				id: "agent",
 				name: "agent",
@@ -2701,7 +2759,7 @@ function _h({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Q(cf, {
+			Q(lf, {
 				label: V("signIn.password"),
 				id: "password",
 				name: "password",
@@ -2709,7 +2767,7 @@ function _h({ isMain: e, onTrouble: t }) {
 				autocomplete: "current-password",
 				required: !0
 			}),
-			Q(sf, {
+			Q(cf, {
 				type: "submit",
 				primary: e,
 				disabled: n.value,
@@ -2719,10 +2777,10 @@ function _h({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/socket.ts
-var eg = {
+var rg = {
 	before: 18e5,
 	retry: 6e4
-}, tg = 2 ** 31 - 1, ng = class {
+}, ig = 2 ** 31 - 1, ag = class {
 	constructor(e, t) {
 		K(this, "state", L("connecting")), K(this, "models", L(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new rs({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
@@ -2758,7 +2816,7 @@ var eg = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new gp({
+		let a = new tm({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === Y.value?.agent,
@@ -2835,7 +2893,7 @@ var eg = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(Y.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(tg, Math.max(0, t - Math.min(eg.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(ig, Math.max(0, t - Math.min(rg.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -2848,33 +2906,33 @@ var eg = {
 				});
 			} catch (e) {
 				if (!(e instanceof q) || !e.retryable) return;
-				await uo(eg.retry);
+				await uo(rg.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function rg() {
+function og() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var ig = L(rg());
-addEventListener("popstate", () => ig.value = rg());
-function ag(e, { step: t = !1 } = {}) {
+var sg = L(og());
+addEventListener("popstate", () => sg.value = og());
+function cg(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...ig.peek(),
+		...sg.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), ig.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), sg.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function og(e, t) {
+function lg(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function sg(e) {
+function ug(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { sd as $, G as $t, cf as A, ur as An, Z as At, pu as B, S as Bn, al as Bt, pf as C, z as Cn, eu as Ct, hf as D, dn as Dn, nl as Dt, df as E, li as En, dc as Et, fd as F, ut as Fn, pc as Ft, ml as G, Y as Gt, mu as H, de as Hn, X as Ht, ud as I, lt as In, uc as It, nf as J, ic as Jt, cd as K, _s as Kt, od as L, mt as Ln, rl as Lt, iu as M, dt as Mn, cc as Mt, hd as N, ft as Nn, lc as Nt, lf as O, ln as On, hc as Ot, of as P, pt as Pn, fc as Pt, dl as Q, K as Qt, nu as R, ot as Rn, el as Rt, _f as S, fi as Sn, md as St, mf as T, R as Tn, Q as Tt, ld as U, b as Un, ms as Ut, ed as V, j as Vn, il as Vt, fu as W, ps as Wt, uu as X, q as Xt, du as Y, ds as Yt, pd as Z, _o as Zt, ap as _, ua as _n, ou as _t, ng as a, so as an, hu as at, rp as b, B as bn, dd as bt, dm as c, ha as cn, tu as ct, am as d, _a as dn, gu as dt, lo as en, au as et, tm as f, io as fn, hl as ft, sp as g, ma as gn, _d as gt, ip as h, no as hn, _l as ht, ig as i, H as in, su as it, id as j, L as jn, mc as jt, sf as k, ar as kn, _c as kt, sm as l, to as ln, ad as lt, gp as m, pa as mn, _u as mt, og as n, W as nn, td as nt, mh as o, oo as on, rf as ot, rm as p, ga as pn, nd as pt, ef as q, sc as qt, ag as r, uo as rn, ru as rt, fm as s, V as sn, gl as st, sg as t, U as tn, gd as tt, um as u, ro as un, af as ut, tp as v, ca as vn, tf as vt, ff as w, gi as wn, cl as wt, np as x, pi as xn, cu as xt, ep as y, oa as yn, rd as yt, lu as z, ct as zn, tl as zt };
+export { dl as $, K as $t, cf as A, ar as An, _c as At, uu as B, ct as Bn, tl as Bt, ep as C, fi as Cn, hd as Ct, ff as D, li as Dn, dc as Dt, hf as E, R as En, Q as Et, sf as F, pt as Fn, fc as Ft, pu as G, ps as Gt, td as H, j as Hn, il as Ht, pd as I, ut as In, pc as It, tf as J, sc as Jt, hl as K, Y as Kt, dd as L, lt as Ln, uc as Lt, ad as M, L as Mn, mc as Mt, au as N, dt as Nn, cc as Nt, gf as O, dn as On, nl as Ot, gd as P, ft as Pn, lc as Pt, md as Q, _o as Qt, sd as R, mt as Rn, rl as Rt, rp as S, pi as Sn, lu as St, pf as T, gi as Tn, cl as Tt, hu as U, de as Un, X as Ut, mu as V, S as Vn, al as Vt, ud as W, b as Wn, ms as Wt, fu as X, ds as Xt, rf as Y, ic as Yt, du as Z, q as Zt, lp as _, ma as _n, ef as _t, ag as a, H as an, cu as at, tp as b, oa as bn, id as bt, mm as c, V as cn, _l as ct, cm as d, ro as dn, of as dt, G as en, cd as et, im as f, _a as fn, _u as ft, sp as g, no as gn, eu as gt, ap as h, pa as hn, ed as ht, sg as i, uo as in, iu as it, lf as j, ur as jn, Z as jt, uf as k, ln as kn, hc as kt, um as l, ha as ln, nu as lt, tm as m, ga as mn, rd as mt, lg as n, U as nn, _d as nt, _h as o, so as on, gu as ot, om as p, io as pn, gl as pt, ld as q, _s as qt, cg as r, W as rn, nd as rt, hm as s, oo as sn, af as st, ug as t, lo as tn, ou as tt, pm as u, to as un, od as ut, op as v, ua as vn, su as vt, mf as w, z as wn, tu as wt, ip as x, B as xn, fd as xt, np as y, ca as yn, nf as yt, ru as z, ot as zn, el as zt };

@@ -57,6 +57,7 @@ var e = {
 	"page.responses": "Texte",
 	"page.history": "Verlauf",
 	"page.reports": "Berichte",
+	"page.admin": "Admin",
 	"self.menu": "{name}: abmelden",
 	"self.signOut": "Abmelden",
 	"status.keys": "Tasten:",
@@ -98,6 +99,8 @@ var e = {
 	"refused.alreadySent": "Eine Nachricht an einen Kanal kann nicht zurückgezogen werden.",
 	"refused.retractExpired": "Diese Nachricht kann nicht mehr zurückgezogen werden.",
 	"refused.noIdentifier": "Dieser Besucher kann nicht gesperrt werden, weil er weder E-Mail-Adresse noch Telefon- oder Kundennummer angegeben hat.",
+	"refused.onHold": "Eine Löschsperre schützt dieses Gespräch.",
+	"refused.erased": "Dieses Gespräch wurde gelöscht.",
 	"refused.levelTooLow": "Diese Funktion ist auf dem Server nicht aktiviert."
 };
 export { e as default };

@@ -1,24 +1,24 @@
-import { $ as e, A as t, An as n, B as r, Bn as i, Bt as a, Et as o, F as s, Fn as c, Gt as l, H as u, Ht as d, In as f, K as p, Ln as m, Mn as h, Nt as g, O as _, Pt as v, Qt as y, Rt as b, Sn as x, Tn as S, Tt as C, U as w, Un as T, V as ee, X as E, Yt as D, Z as O, _ as te, _n as ne, bt as re, d as k, dn as ie, dt as ae, en as oe, f as se, gn as A, gt as ce, jn as j, k as M, kn as le, ln as ue, m as de, pn as N, rn as et, sn as P, tn as tt, vn as nt, yn as F, z as rt, zn as I, zt as L } from "./shared.js";
+import { $t as e, A as t, An as n, B as r, Bn as i, Bt as a, Cn as o, Dt as s, En as c, Et as l, Ft as u, H as d, I as f, In as p, Kt as m, Ln as h, Mn as g, Nn as _, Pt as v, Q as y, Rn as b, U as x, Ut as S, V as C, Vn as w, Vt as T, W as E, Wn as D, Xt as O, Z as k, _n as A, _t as ee, bn as j, cn as M, d as N, et as te, f as ne, fn as re, ft as ie, in as ae, j as oe, jn as se, k as P, m as ce, mn as F, nn as le, q as ue, tn as de, un as et, v as tt, vn as nt, xt as rt, yn as I, zt as it } from "./shared.js";
 // src/conversation/content/answers.ts
-function it({ type: e, items: t }) {
+function at({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function at(e, { picked: t = [], values: n = {} }) {
-	let r = it(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function ot(e, { picked: t = [], values: n = {} }) {
+	let r = at(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var ot = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function R(e, { items: t }) {
+var st = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function L(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function st(e, t) {
+function ct(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -27,14 +27,14 @@ function st(e, t) {
 	return n;
 }
 // src/staff/parts/Dialog.tsx
-function ct({ label: e, class: t, onClose: n, children: r }) {
-	let i = c(null), a = c(!0);
-	return f(() => {
+function lt({ label: e, class: t, onClose: n, children: r }) {
+	let i = p(null), a = p(!0);
+	return h(() => {
 		let { current: e } = i;
 		return e?.showModal(), () => {
 			a.current = !1, e?.close();
 		};
-	}, []), C("dialog", {
+	}, []), l("dialog", {
 		ref: i,
 		class: t,
 		"aria-label": e,
@@ -46,61 +46,61 @@ function ct({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/staff/parts/FormDialog.tsx
-function lt({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
-	return C(ct, {
+function ut({ title: e, action: n, disabled: r, error: i, onSubmit: a, onClose: o, children: s }) {
+	return l(lt, {
 		label: e,
 		class: "form-dialog",
-		onClose: a,
-		children: C("form", {
+		onClose: o,
+		children: l("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), n || i?.(new FormData(e.currentTarget));
+				e.preventDefault(), r || a?.(new FormData(e.currentTarget));
 			},
 			children: [
-				C("h2", { children: e }),
-				o,
-				C(ut, { text: r }),
-				C("div", {
+				l("h2", { children: e }),
+				s,
+				l(dt, { text: i }),
+				l("div", {
 					class: "row actions",
-					children: [C(M, {
-						onClick: a,
-						children: P(t ? "form.cancel" : "form.close")
-					}), t && C(M, {
+					children: [l(t, {
+						onClick: o,
+						children: M(n ? "form.cancel" : "form.close")
+					}), n && l(t, {
 						type: "submit",
 						primary: !0,
-						disabled: n,
-						children: t
+						disabled: r,
+						children: n
 					})]
 				})
 			]
 		})
 	});
 }
-var ut = ({ text: e }) => e ? C("p", {
+var dt = ({ text: e }) => e ? l("p", {
 	class: "error-line",
 	role: "alert",
 	children: e
 }) : null;
-function dt({ onSelect: e, detail: t, status: n, children: r, ...i }) {
-	return C("label", {
+function en({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+	return l("label", {
 		class: "option",
 		children: [
-			C("input", {
+			l("input", {
 				type: "radio",
 				...i,
 				onChange: e
 			}),
-			C("span", {
+			l("span", {
 				class: "grow",
-				children: [C("span", {
+				children: [l("span", {
 					class: "cut",
 					dir: "auto",
 					children: r
-				}), t && C("span", {
+				}), t && l("span", {
 					class: "small-text soft",
 					children: t
 				})]
 			}),
-			n && C("span", {
+			n && l("span", {
 				class: "small-text soft",
 				children: n
 			})
@@ -108,17 +108,17 @@ function dt({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	});
 }
 // src/conversation/composer/keys.ts
-function en(e) {
+function tn(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/conversation/composer/typing.ts
-var tn = 1e3, nn = 5e3, rn = class {
-	constructor(e) {
-		y(this, "notify", void 0), y(this, "sentAt", -1e3), y(this, "isOn", !1), y(this, "idleTimer", void 0), y(this, "sendTimer", void 0), this.notify = e;
+var nn = 1e3, rn = 5e3, an = class {
+	constructor(t) {
+		e(this, "notify", void 0), e(this, "sentAt", -1e3), e(this, "isOn", !1), e(this, "idleTimer", void 0), e(this, "sendTimer", void 0), this.notify = t;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), nn), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + tn - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), rn), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + nn - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -126,36 +126,36 @@ var tn = 1e3, nn = 5e3, rn = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, an = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function on(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, l = c(null), u = c(r);
-	u.current = r;
-	let d = h(() => new rn((e, t) => u.current?.(e, t)), []), p = t.value;
-	f(() => {
-		let { current: e } = l;
-		e && (e.value !== p && (e.value = p), an || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [p]), I(() => (s && !document.activeElement?.closest("[popover]") && l.current?.focus(), () => d.stop()), []);
-	let m = () => {
-		let e = l.current?.value.trimEnd() ?? "";
-		e.trim() && (t.value = "", d.stop(), n(e), l.current?.focus());
+}, on = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function sn(e) {
+	let { draft: n, onSend: r, onTyping: a, onKey: o, before: s, after: c, focus: u } = e, d = p(null), f = p(a);
+	f.current = a;
+	let m = _(() => new an((e, t) => f.current?.(e, t)), []), g = n.value;
+	h(() => {
+		let { current: e } = d;
+		e && (e.value !== g && (e.value = g), on || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [g]), i(() => (u && !document.activeElement?.closest("[popover]") && d.current?.focus(), () => m.stop()), []);
+	let v = () => {
+		let e = d.current?.value.trimEnd() ?? "";
+		e.trim() && (n.value = "", m.stop(), r(e), d.current?.focus());
 	};
-	return C("form", {
+	return l("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
-			e.preventDefault(), m();
+			e.preventDefault(), v();
 		},
 		children: [
-			a,
-			C("textarea", {
-				ref: l,
+			s,
+			l("textarea", {
+				ref: d,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? F("write.label"),
-				placeholder: e.hint ?? F("write.hint"),
+				"aria-label": e.label ?? j("write.label"),
+				placeholder: e.hint ?? j("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -163,40 +163,40 @@ function on(e) {
 					"aria-activedescendant": e.list.row
 				} : {},
 				onInput: ({ currentTarget: e }) => {
-					t.value = e.value, d.typed(e.value);
+					n.value = e.value, m.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && en(e) && (e.preventDefault(), m());
+					!o?.(e) && tn(e) && (e.preventDefault(), v());
 				}
 			}),
-			o ?? C(M, {
+			c ?? l(t, {
 				type: "submit",
 				primary: !0,
-				iconLabel: F("write.send"),
-				icon: re,
+				iconLabel: j("write.send"),
+				icon: rt,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var sn = new Map(), cn = new D("sessionStorage", "holdfast.tab.");
-function ln(e, t) {
-	let r = e.prefix + t, i = sn.get(r);
-	if (i) return i;
-	let a = j(cn.get(r) ?? e.get(t) ?? "");
-	return n(() => {
-		cn.set(r, a.value), a.value ? e.set(t, a.value) : e.remove(t);
-	}), sn.set(r, a), a;
+var cn = new Map(), ln = new O("sessionStorage", "holdfast.tab.");
+function un(e, t) {
+	let n = e.prefix + t, r = cn.get(n);
+	if (r) return r;
+	let i = g(ln.get(n) ?? e.get(t) ?? "");
+	return se(() => {
+		ln.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), cn.set(n, i), i;
 }
 // src/conversation/text/links.ts
-var un = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, z = String.raw`\p{sc=Latin}\d`, dn = `[${z}-]{1,63}`, er = String.raw`[${z}][${z}._%+'-]{0,63}@(?:${dn}\.){1,8}\p{sc=Latin}{2,24}`, B = RegExp(`(${un})|${er}`, "giu"), tr = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, nr = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${tr}`, "iu"), rr = 200, ir = {
+var dn = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, er = String.raw`\p{sc=Latin}\d`, tr = `[${er}-]{1,63}`, nr = String.raw`[${er}][${er}._%+'-]{0,63}@(?:${tr}\.){1,8}\p{sc=Latin}{2,24}`, rr = RegExp(`(${dn})|${nr}`, "giu"), ir = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ar = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${ir}`, "iu"), or = 200, sr = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function ar(e) {
-	let t = nr.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function cr(e) {
+	let t = ar.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -204,12 +204,12 @@ function ar(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : ir[r] && i.pop()?.bracket !== ir[r] && (n = t);
+		}) : sr[r] && i.pop()?.bracket !== sr[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function V(e) {
+function R(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -221,42 +221,42 @@ function V(e) {
 		return null;
 	}
 }
-var or = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, sr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, cr = (e) => new URL(V(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function lr(e, t) {
+var lr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ur = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, z = (e) => new URL(R(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function dr(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(er, "gu"))?.some((e) => e !== o)) return !0;
-	let s = cr(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && ur(a).some((e) => typeof e != "string" && cr(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(or) ?? []).some((e) => !sr.test(e) && !`.${s}`.endsWith(`.${cr(`https://${e}`)}`));
+	if (i && a.match(new RegExp(nr, "gu"))?.some((e) => e !== o)) return !0;
+	let s = z(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && ei(a).some((e) => typeof e != "string" && z(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(lr) ?? []).some((e) => !ur.test(e) && !`.${s}`.endsWith(`.${z(`https://${e}`)}`));
 }
-function ur(e) {
+function ei(e) {
 	let t = [], n = 0;
-	B.lastIndex = 0;
-	for (let r = 0; r < rr; r += 1) {
-		let r = B.exec(e);
+	rr.lastIndex = 0;
+	for (let r = 0; r < or; r += 1) {
+		let r = rr.exec(e);
 		if (!r) break;
-		let i = r[1] ? ar(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : V(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? cr(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : R(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, B.lastIndex = n);
+		}), n = r.index + i.length, rr.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var H = j(null), dr = 8, ei;
-async function ti() {
-	for (let e = 0; e < dr && !H.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, tt).href;
+var B = g(null), ti = 8, ni;
+async function ri() {
+	for (let e = 0; e < ti && !B.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, le).href;
 		try {
-			H.value = await import(t);
+			B.value = await import(t);
 		} catch {
-			await et(oe(e));
+			await ae(de(e));
 		}
 	}
-	ei = void 0;
+	ni = void 0;
 }
-function ni({ href: e, dir: t, children: n }) {
-	return C("a", {
+function V({ href: e, dir: t, children: n }) {
+	return l("a", {
 		href: e,
 		title: e,
 		dir: t,
@@ -265,173 +265,173 @@ function ni({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function U({ text: e }) {
-	let t = h(() => ur(e), [e]);
-	return C(i, { children: t.map((e, t) => typeof e == "string" ? e : C(ni, {
+function H({ text: e }) {
+	let t = _(() => ei(e), [e]);
+	return l(w, { children: t.map((e, t) => typeof e == "string" ? e : l(V, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function ri(e, t = !1) {
-	if (typeof e == "string") return t ? e : C(U, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? V(e.href ?? "") : null;
-	if (n === "hr") return C("hr", {});
-	if (a && lr(W(e), a)) {
-		let t = C(ni, {
+function ii(e, t = !1) {
+	if (typeof e == "string") return t ? e : l(H, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? R(e.href ?? "") : null;
+	if (n === "hr") return l("hr", {});
+	if (a && dr(U(e), a)) {
+		let t = l(V, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			W(e),
+			U(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => ri(e, t || a !== null));
-	return a ? C(ni, {
+	let o = r.map((e) => ii(e, t || a !== null));
+	return a ? l(V, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === W(e) ? o : [o, ` (${e.href})`] : T(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === U(e) ? o : [o, ` (${e.href})`] : D(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function ii({ text: e, markdown: t }) {
-	let n = t ? H.value?.parse : void 0, r = h(() => n?.(e)?.map((e) => ri(e)) ?? C(U, { text: e }), [e, n]);
-	return C("div", {
+function ai({ text: e, markdown: t }) {
+	let n = t ? B.value?.parse : void 0, r = _(() => n?.(e)?.map((e) => ii(e)) ?? l(H, { text: e }), [e, n]);
+	return l("div", {
 		class: "text",
 		dir: "auto",
 		children: r
 	});
 }
-var W = (e) => typeof e == "string" ? e : e.children.map(W).join("") + ([
+var U = (e) => typeof e == "string" ? e : e.children.map(U).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), ai = (e) => H.value?.parse(e)?.map(W).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), oi = (e) => B.value?.parse(e)?.map(U).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function oi({ content: e, given: t, pick: n }) {
-	let { type: r, items: a, multiple: o, button: s } = e, c = st(a, ({ section: e = "" }) => e), l = (e) => c.map(([t, n]) => C("div", {
-		class: `picks ${r}`,
+function si({ content: e, given: n, pick: r }) {
+	let { type: i, items: a, multiple: o, button: s } = e, c = ct(a, ({ section: e = "" }) => e), u = (e) => c.map(([t, n]) => l("div", {
+		class: `picks ${i}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && C("b", {
+		children: [t && l("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return n ? o ? C("form", {
+	return r ? o ? l("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && K(() => n({ picked: t }))(e);
+			t.length && G(() => r({ picked: t }))(e);
 		},
-		children: [l((e) => C("label", {
+		children: [u((e) => l("label", {
 			class: "reply",
-			children: [C("input", {
+			children: [l("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), C(si, { item: e })]
-		}, e.id)), C(M, {
+			}), l(ci, { item: e })]
+		}, e.id)), l(t, {
 			type: "submit",
 			primary: !0,
-			children: s || F("write.send")
+			children: s || j("write.send")
 		})]
-	}) : C("div", {
+	}) : l("div", {
 		class: "rich",
-		children: l((e) => C("button", {
+		children: u((e) => l("button", {
 			type: "button",
 			class: "reply",
-			onClick: K(() => n({ picked: [e.id ?? ""] })),
-			children: [C(si, { item: e }), C(ae, { mirror: !0 })]
+			onClick: G(() => r({ picked: [e.id ?? ""] })),
+			children: [l(ci, { item: e }), l(ie, { mirror: !0 })]
 		}, e.id))
-	}) : C(i, { children: l((e) => C(G, {
+	}) : l(w, { children: u((e) => l(W, {
 		item: e,
-		isPicked: !!t?.picked?.includes(e.id ?? "")
+		isPicked: !!n?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var si = ({ item: { title: e, text: t } }) => C("span", {
+var ci = ({ item: { title: e, text: t } }) => l("span", {
 	class: "grow",
 	dir: "auto",
-	children: [C("b", { children: e }), t && C("span", {
+	children: [l("b", { children: e }), t && l("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function G({ item: e, isPicked: t }) {
-	return C("span", {
+function W({ item: e, isPicked: t }) {
+	return l("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && C(rt, { size: "small" }), e.title]
+		children: [t && l(r, { size: "small" }), e.title]
 	});
 }
-var K = (e) => ({ currentTarget: t }) => {
+var G = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function ci({ content: e, pictures: t }) {
-	return C("div", {
+function li({ content: e, pictures: t }) {
+	return l("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => C("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => l("div", {
 			class: "slide",
 			children: [
-				t && C(ea, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? C(di, {
+				t && l(ta, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? l(ea, {
 					url: a,
-					title: n || ui(a)
-				}) : C(li, {
+					title: n || di(a)
+				}) : l(ui, {
 					title: n,
 					file: o
 				}),
-				r && C("span", {
+				r && l("span", {
 					class: "soft",
 					dir: "auto",
-					children: C(U, { text: r })
+					children: l(H, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var li = ({ title: e, file: t }) => C("span", {
+var ui = ({ title: e, file: t }) => l("span", {
 	class: "row",
 	"data-file": t,
-	children: [C(O, {}), C("b", {
+	children: [l(y, {}), l("b", {
 		dir: "auto",
 		children: e
 	})]
-}), ui = (e) => {
-	let t = V(e);
+}), di = (e) => {
+	let t = R(e);
 	return t ? new URL(t).host : e;
 };
-function di({ url: t, title: n }) {
-	return /^https:\/\//i.test(t) ? C("a", {
+function ea({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? l("a", {
 		class: "reply",
-		href: t,
+		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
-		title: t,
+		title: e,
 		children: [
-			C(e, { size: "small" }),
-			C("span", {
+			l(te, { size: "small" }),
+			l("span", {
 				class: "grow",
 				dir: "auto",
-				children: n
+				children: t
 			}),
-			C(ae, { mirror: !0 })
+			l(ie, { mirror: !0 })
 		]
-	}) : C("span", {
+	}) : l("span", {
 		dir: "auto",
-		children: n
+		children: t
 	});
 }
-function ea({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : C("img", {
+function ta({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : l("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -442,34 +442,34 @@ function ea({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var ta = {
+var na = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, na = {
+}, ra = {
 	email: "email",
 	phone: "tel"
-}, ra = ({ at: e = "", minutes: t }) => t ? `${A(e)} – ${A(Date.parse(e) + t * 6e4)}` : A(e), ia = {
-	quick_replies: oi,
-	list: oi,
+}, ia = ({ at: e = "", minutes: t }) => t ? `${A(e)} – ${A(Date.parse(e) + t * 6e4)}` : A(e), aa = {
+	quick_replies: si,
+	list: si,
 	time: function({ content: e, given: t, pick: n }) {
-		return C("div", {
+		return l("div", {
 			class: "rich",
-			children: st(e.items, ({ at: e = "" }) => ue(e)).map(([e, r]) => C("div", {
+			children: ct(e.items, ({ at: e = "" }) => et(e)).map(([e, r]) => l("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [C("b", {
+				children: [l("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? C("button", {
+				}), r.map((e) => n ? l("button", {
 					type: "button",
 					class: "reply",
-					title: N(e.at ?? ""),
-					onClick: K(() => n({ picked: [e.id ?? ""] })),
-					children: ra(e)
-				}, e.id) : C(G, {
-					item: { title: ra(e) },
+					title: F(e.at ?? ""),
+					onClick: G(() => n({ picked: [e.id ?? ""] })),
+					children: ia(e)
+				}, e.id) : l(W, {
+					item: { title: ia(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -478,30 +478,30 @@ var ta = {
 	cards: 
 	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return C("ul", {
+		return l("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => C("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => l("li", {
 				class: "slide",
 				children: [
-					r && C(ea, { url: a }),
-					C("b", {
+					r && l(ta, { url: a }),
+					l("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && C("span", {
+					i && l("span", {
 						class: "soft",
 						dir: "auto",
-						children: C(U, { text: i })
+						children: l(H, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? C(di, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? l(ea, {
 						url: i,
 						title: r
-					}, r) : n ? C("button", {
+					}, r) : n ? l("button", {
 						type: "button",
 						class: "reply",
-						onClick: K(() => n({ picked: [e] })),
+						onClick: G(() => n({ picked: [e] })),
 						children: r
-					}, e) : C(G, {
+					}, e) : l(W, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -511,59 +511,59 @@ var ta = {
 	},
 	form: function({ content: e, given: n, pick: r }) {
 		let { items: i, button: a } = e;
-		return r ? C("form", {
+		return r ? l("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), n = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(n).length && K(() => r({ values: n }))(e);
+				Object.keys(n).length && G(() => r({ values: n }))(e);
 			},
-			children: [i.map(({ id: e = "", title: n, text: r, input: i = "text", required: a = !1, choices: o }) => C(t, {
+			children: [i.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => l(oe, {
 				name: e,
-				label: n,
-				hint: r ?? (a ? void 0 : F("form.optional")),
-				required: a,
-				type: ta[i] ?? "text",
-				inputMode: i === "number" ? "decimal" : void 0,
-				autocomplete: na[i] ?? "on",
-				choices: i === "choice" ? o?.map((e) => ({
+				label: t,
+				hint: n ?? (i ? void 0 : j("form.optional")),
+				required: i,
+				type: na[r] ?? "text",
+				inputMode: r === "number" ? "decimal" : void 0,
+				autocomplete: ra[r] ?? "on",
+				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: F("form.choose")
-			}, e)), C(M, {
+				emptyLabel: j("form.choose")
+			}, e)), l(t, {
 				type: "submit",
 				primary: !0,
-				children: a || F("write.send")
+				children: a || j("write.send")
 			})]
-		}) : C("dl", {
+		}) : l("dl", {
 			class: "filled",
-			children: i.map(({ id: e = "", title: t }) => C("div", { children: [C("dt", {
+			children: i.map(({ id: e = "", title: t }) => l("div", { children: [l("dt", {
 				dir: "auto",
 				children: t
-			}), C("dd", {
+			}), l("dd", {
 				dir: "auto",
 				children: n?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: ci,
-	media: ci
+	link: li,
+	media: li
 };
-function q({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = ia[e.type];
-	return i ? C(i, {
+function K({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = aa[e.type];
+	return i ? l(i, {
 		content: e,
 		given: t,
 		pick: n,
 		pictures: r
 	}) : null;
 }
-function aa({ event: e, model: t, customer: n }) {
+function oa({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return C(q, {
+	if (!n) return l(K, {
 		content: r,
 		given: o
 	});
@@ -572,10 +572,10 @@ function aa({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : C(q, {
+	].includes(r.type) ? null : l(K, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(at(r, e), {
+		pick: s ? void 0 : (e) => n(ot(r, e), {
 			to: i,
 			...e
 		}),
@@ -583,34 +583,34 @@ function aa({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/files/Attach.tsx
-function oa({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, a = c(null), o = !!r?.limits.value?.allowed, s = c(t);
-	return s.current = t, I(() => void r?.loadLimits(), [r]), I(() => {
-		let e = a.current?.closest("section");
-		if (r && e && o) return ca(e, (e) => r.add(e, s.current));
-	}, [r, o]), !r || !o ? null : C(i, { children: [C("input", {
-		ref: a,
+function sa({ model: e, audience: n = "all", low: r = !1 }) {
+	let { files: a } = e, o = p(null), s = !!a?.limits.value?.allowed, c = p(n);
+	return c.current = n, i(() => void a?.loadLimits(), [a]), i(() => {
+		let e = o.current?.closest("section");
+		if (a && e && s) return la(e, (e) => a.add(e, c.current));
+	}, [a, s]), !a || !s ? null : l(w, { children: [l("input", {
+		ref: o,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		accept: r.limits.value?.types.join(","),
+		accept: a.limits.value?.types.join(","),
 		onChange: ({ currentTarget: e }) => {
-			r.add(e.files ?? [], t), e.value = "";
+			a.add(e.files ?? [], n), e.value = "";
 		}
-	}), C(M, {
+	}), l(t, {
 		bare: !0,
-		small: n,
+		small: r,
 		class: "attach",
-		iconLabel: F("file.send"),
-		icon: ee,
-		onClick: () => a.current?.click()
+		iconLabel: j("file.send"),
+		icon: d,
+		onClick: () => o.current?.click()
 	})] });
 }
-var sa = (e) => [...e?.files ?? []];
-function ca(e, t) {
+var ca = (e) => [...e?.files ?? []];
+function la(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = sa(e.clipboardData);
+		let n = ca(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -618,113 +618,113 @@ function ca(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = sa(e.dataTransfer);
+		let n = ca(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var la = [
+var ua = [
 	410,
 	413,
 	415,
 	422
 ];
-function ua({ model: e }) {
+function da({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? C("div", {
+	return t?.uploads.value.length ? l("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": F("file.pending"),
-		children: t.uploads.value.map((t) => C(da, {
+		"aria-label": j("file.pending"),
+		children: t.uploads.value.map((t) => l(eo, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function da({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = x(t.name), s = () => a.files?.cancel(e);
-	return C("div", {
-		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [C("div", {
+function eo({ upload: { id: e, file: n, sent: r, audience: i, error: a }, model: s }) {
+	let c = o(n.name), u = () => s.files?.cancel(e);
+	return l("div", {
+		class: `message mine last ${a ? "refused" : "sending"} ${i === "all" ? "" : "hushed"}`,
+		children: [l("div", {
 			class: "what file",
 			children: [
-				C(O, { size: "large" }),
-				C("span", {
+				l(y, { size: "large" }),
+				l("span", {
 					class: "cut grow",
 					dir: "auto",
-					children: t.name
+					children: n.name
 				}),
-				!i && C(M, {
+				!a && l(t, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: F("file.cancel", { file: o }),
-					icon: w,
-					onClick: s
+					iconLabel: j("file.cancel", { file: c }),
+					icon: E,
+					onClick: u
 				}),
-				!i && C("progress", {
-					max: t.size || 1,
-					value: n,
-					"aria-label": F("file.progress", { file: o })
+				!a && l("progress", {
+					max: n.size || 1,
+					value: r,
+					"aria-label": j("file.progress", { file: c })
 				})
 			]
-		}), i ? C("div", {
+		}), a ? l("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				C("p", { children: ne(i) }),
-				!la.includes(i.status ?? 0) && C(M, {
-					onClick: () => a.files?.retry(e),
-					children: F("file.again")
+				l("p", { children: nt(a) }),
+				!ua.includes(a.status ?? 0) && l(t, {
+					onClick: () => s.files?.retry(e),
+					children: j("file.again")
 				}),
-				C(M, {
+				l(t, {
 					bare: !0,
-					onClick: s,
-					children: F("talk.throwAway")
+					onClick: u,
+					children: j("talk.throwAway")
 				})
 			]
-		}) : C("span", {
+		}) : l("span", {
 			class: "at",
-			children: t.size > 0 && F("file.sent", {
-				sent: nt(n),
-				all: nt(t.size)
+			children: n.size > 0 && j("file.sent", {
+				sent: I(r),
+				all: I(n.size)
 			})
 		})]
 	});
 }
 // src/conversation/Pending.tsx
-function eo({ model: e, onEdit: t, explain: n = ne, describeWrite: r = () => "", actions: i, id: a }) {
+function to({ model: e, onEdit: t, explain: n = nt, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return C("div", {
+	return l("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": F("talk.pending"),
+		"aria-label": j("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return C("div", {
+			return l("div", {
 				class: `message mine last ${a.state}`,
 				"data-id": a.frame.id,
 				children: [
-					C("div", {
+					l("div", {
 						class: "what",
 						...s ? { tabIndex: 0 } : {},
-						children: C("p", {
+						children: l("p", {
 							class: "text",
 							dir: "auto",
-							children: C(U, { text: a.frame.content ? R(o, a.frame.content) : o })
+							children: l(H, { text: a.frame.content ? L(o, a.frame.content) : o })
 						})
 					}),
-					s ? C(to, {
+					s ? l(no, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
-					}) : C("span", {
+					}) : l("span", {
 						class: "at state",
-						children: [C(u, { size: "small" }), F("talk.sending")]
+						children: [l(x, { size: "small" }), j("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -732,81 +732,81 @@ function eo({ model: e, onEdit: t, explain: n = ne, describeWrite: r = () => "",
 		})
 	});
 }
-function to({ entry: e, reason: t, model: n, onEdit: r }) {
-	return C("div", {
+function no({ entry: e, reason: n, model: r, onEdit: i }) {
+	return l("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			C("p", { children: t }),
-			e.frame.text !== void 0 && C(M, {
+			l("p", { children: n }),
+			e.frame.text !== void 0 && l(t, {
 				class: "take-back",
-				onClick: () => r(n.withdraw(e), e),
-				children: F("talk.takeBack")
+				onClick: () => i(r.withdraw(e), e),
+				children: j("talk.takeBack")
 			}),
-			C(M, {
+			l(t, {
 				bare: !0,
 				class: "throw-away",
-				onClick: () => n.withdraw(e),
-				children: F("talk.throwAway")
+				onClick: () => r.withdraw(e),
+				children: j("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var no = {
+var ro = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function J(e) {
-	return x(e?.nick || F("talk.someone"));
+function q(e) {
+	return o(e?.nick || j("talk.someone"));
 }
-var ro = (e, t) => {
+var io = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : F(e, { name: J(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : j(e, { name: q(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return F("talk.retracted");
-		case "closed": return F(no[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? F("talk.renamed", { name: x(e.nick) }) : e.kind === "file" ? F("talk.file", {
-			name: J(t.party(e.by)),
-			file: x(e.name)
+		case "message_deleted": return j("talk.retracted");
+		case "closed": return j(ro[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? j("talk.renamed", { name: o(e.nick) }) : e.kind === "file" ? j("talk.file", {
+			name: q(t.party(e.by)),
+			file: o(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function io({ model: e }) {
-	return C("div", {
+function ao({ model: e }) {
+	return l("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
-			return C("div", {
+			return l("div", {
 				class: "message theirs last",
-				children: [C(_, {
+				children: [l(P, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
-				}), C("div", {
+				}), l("div", {
 					class: "what",
-					children: [C("span", {
+					children: [l("span", {
 						class: "unseen",
-						children: F("talk.typing", { name: J(r) })
-					}), n ? C("span", {
+						children: j("talk.typing", { name: q(r) })
+					}), n ? l("span", {
 						class: "preview",
 						dir: "auto",
 						children: n
-					}) : C("span", {
+					}) : l("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							C("i", {}),
-							C("i", {}),
-							C("i", {})
+							l("i", {}),
+							l("i", {}),
+							l("i", {})
 						]
 					})]
 				})]
@@ -815,267 +815,267 @@ function io({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function ao({ label: e, by: t, model: n }) {
-	return e ? C("p", {
+function oo({ label: e, by: t, model: n }) {
+	return e ? l("p", {
 		class: "author",
 		children: e
-	}) : C("span", {
+	}) : l("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? F("talk.you") : J(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? j("talk.you") : q(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var oo = [
+var so = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function so({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
-	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, m = t.isMine(d), h = S(!1), g = () => t.files?.link(u, !0).then(({ url: e }) => {
-		h.value = !1, location.assign(`${e}?download=1`);
-	}, () => h.value = !0), v = oo.includes(l) && !!t.files && !h.value;
-	return C("div", {
-		class: `message shared last ${r ? "whisper" : m ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
-		"data-seq": u,
+function co({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: s }) {
+	let { name: u, bytes: d, mime: f, seq: p, by: m, at: h } = e, g = t.isMine(m), _ = c(!1), v = () => t.files?.link(p, !0).then(({ url: e }) => {
+		_.value = !1, location.assign(`${e}?download=1`);
+	}, () => _.value = !0), b = so.includes(f) && !!t.files && !_.value;
+	return l("div", {
+		class: `message shared last ${r ? "whisper" : g ? "mine" : `theirs ${t.party(m)?.role ?? ""}`}`,
+		"data-seq": p,
 		"data-id": e.id,
 		children: [
-			r && C(E, {}),
-			!r && !m && C(_, {
-				name: t.party(d)?.nick ?? "",
+			r && l(k, {}),
+			!r && !g && l(P, {
+				name: t.party(m)?.nick ?? "",
 				highlighted: !0
 			}),
-			C("div", {
-				class: `what ${v && !n ? "picture" : "file"}`,
+			l("div", {
+				class: `what ${b && !n ? "picture" : "file"}`,
 				children: [
-					r ? C("b", { children: r }) : C(ao, {
+					r ? l("b", { children: r }) : l(oo, {
 						label: i,
-						by: d,
+						by: m,
 						model: t
 					}),
-					n ? C("p", {
+					n ? l("p", {
 						class: "soft",
-						children: F("file.gone", { file: x(s) })
-					}) : v ? C(co, {
-						seq: u,
-						name: s,
+						children: j("file.gone", { file: o(u) })
+					}) : b ? l(lo, {
+						seq: p,
+						name: u,
 						model: t,
-						onError: () => h.value = !0
-					}) : C("button", {
+						onError: () => _.value = !0
+					}) : l("button", {
 						type: "button",
 						class: "open",
-						onClick: g,
+						onClick: v,
 						disabled: !t.files,
 						children: [
-							C(O, { size: "large" }),
-							C("span", {
+							l(y, { size: "large" }),
+							l("span", {
 								class: "cut",
 								dir: "auto",
-								children: s
+								children: u
 							}),
-							C("span", {
+							l("span", {
 								class: "soft",
-								children: nt(c)
+								children: I(d)
 							}),
-							t.files && C(p, {}),
-							t.files && C("span", {
+							t.files && l(ue, {}),
+							t.files && l("span", {
 								class: "unseen",
-								children: F("file.save")
+								children: j("file.save")
 							})
 						]
 					}),
-					o,
-					h.value && !n && C("p", {
+					s,
+					_.value && !n && l("p", {
 						class: "trouble",
-						children: F("file.trouble")
+						children: j("file.trouble")
 					})
 				]
 			}),
-			C("span", {
+			l("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (m || a) && C(lo, {
-					seq: u,
-					name: s,
+				children: [!n && t.files?.through === "" && (g || a) && l(uo, {
+					seq: p,
+					name: u,
 					model: t
-				}), C("time", {
-					dateTime: f,
-					title: N(f),
-					children: A(f)
+				}), l("time", {
+					dateTime: h,
+					title: F(h),
+					children: A(h)
 				})]
 			})
 		]
 	});
 }
-function co({ seq: e, name: t, model: n, onError: r }) {
-	let i = S(""), a = S(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	I(() => void o(!1), [e]);
-	let s = (t) => {
+function lo({ seq: e, name: t, model: n, onError: r }) {
+	let a = c(""), s = c(0), u = (t) => n.files?.link(e, t).then((e) => a.value = e.url, r);
+	i(() => void u(!1), [e]);
+	let d = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
 		let i = window.open("about:blank");
 		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
 			i?.close(), r();
 		});
-	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return C("a", {
-		href: i.value || void 0,
+	}, f = () => n.files?.link(e).then((e) => a.value = e.url, () => {});
+	return l("a", {
+		href: a.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		onClick: s,
-		onAuxClick: s,
-		onPointerEnter: c,
-		onFocus: c,
-		"aria-label": F("file.open", { file: x(t) }),
-		children: C("img", {
-			src: i.value || void 0,
+		onClick: d,
+		onAuxClick: d,
+		onPointerEnter: f,
+		onFocus: f,
+		"aria-label": j("file.open", { file: o(t) }),
+		children: l("img", {
+			src: a.value || void 0,
 			alt: t,
-			onLoad: () => a.value = 0,
+			onLoad: () => s.value = 0,
 			onError: () => {
-				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
+				a.value && (s.value += 1, s.value > 1 ? r() : u(!0));
 			}
 		})
 	});
 }
-function lo({ seq: e, name: t, model: n }) {
-	let r = S(!1), i = () => {
-		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
+function uo({ seq: e, name: n, model: r }) {
+	let i = c(!1), a = () => {
+		i.value && r.files?.remove(e).catch(() => i.value = !1), i.value = !0;
 	};
-	return r.value ? C(M, {
+	return i.value ? l(t, {
 		small: !0,
 		class: "remove",
-		onClick: i,
-		onBlur: () => r.value = !1,
-		children: F("file.sure")
-	}) : C(M, {
+		onClick: a,
+		onBlur: () => i.value = !1,
+		children: j("file.sure")
+	}) : l(t, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: F("file.remove", { file: x(t) }),
-		icon: w,
-		onClick: i
+		iconLabel: j("file.remove", { file: o(n) }),
+		icon: E,
+		onClick: a
 	});
 }
 // src/conversation/timeline/Day.tsx
-var Y = j(Date.now());
+var J = g(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(Y.value).getDate() && (Y.value = Date.now());
+	new Date().getDate() !== new Date(J.value).getDate() && (J.value = Date.now());
 }, 3e4);
-function uo({ at: e }) {
-	return C("p", {
+function es({ at: e }) {
+	return l("p", {
 		class: "day",
-		children: ue(e, Y.value)
+		children: et(e, J.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function es({ event: e, model: t, original: n, shown: r = e.text }) {
-	let a = n && t.originals.value.get(e.seq), o = t.party(e.by)?.role, s = e.by === void 0 || o !== void 0 && o !== "customer";
-	return C(i, { children: [C(ii, {
-		text: a ? a.text : r,
-		markdown: s
-	}), a && C("p", {
+function ts({ event: e, model: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return l(w, { children: [l(ai, {
+		text: i ? i.text : r,
+		markdown: o
+	}), i && l("p", {
 		class: "original",
-		children: n(a.until)
+		children: n(i.until)
 	})] });
 }
-var ts = ({ at: e }) => C("time", {
+var ns = ({ at: e }) => l("time", {
 	dateTime: e,
-	title: N(e),
+	title: F(e),
 	children: A(e)
 });
-function ns({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
-	let { event: o, mine: c, last: l } = e;
-	if (r !== null) return C(is, {
+function rs({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+	let { event: o, mine: s, last: c } = e;
+	if (r !== null) return l(as, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let u = t.parties.value.get(o.by ?? 0), d = o.type === "message" ? o.content : void 0, f = o.type === "message" && C(aa, {
+	let u = t.parties.value.get(o.by ?? 0), d = o.type === "message" ? o.content : void 0, p = o.type === "message" && l(oa, {
 		event: o,
 		model: t,
 		customer: n
-	}), p = !u || u.role === "bot" || u.role === "flow", m = c ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
-	return C("div", {
-		class: `message ${m} ${l ? "last" : ""}`,
+	}), m = !u || u.role === "bot" || u.role === "flow", h = s ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
+	return l("div", {
+		class: `message ${h} ${c ? "last" : ""}`,
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!c && (l ? C(_, {
+			!s && (c ? l(P, {
 				name: u?.nick ?? "",
-				highlighted: !p,
-				...p ? { icon: s } : {}
-			}) : C("span", { class: "face none" })),
-			C("div", {
+				highlighted: !m,
+				...m ? { icon: f } : {}
+			}) : l("span", { class: "face none" })),
+			l("div", {
 				class: "what",
 				children: [
-					C(ao, {
+					l(oo, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					C(es, {
+					l(ts, {
 						event: o,
 						model: t,
 						original: a,
-						shown: d ? R(o.text, d) : o.text
+						shown: d ? L(o.text, d) : o.text
 					}),
-					!n && f
+					!n && p
 				]
 			}),
-			n && f,
-			C("span", {
+			n && p,
+			l("span", {
 				class: "at",
-				children: [c && C(rs, {
+				children: [s && l(is, {
 					seq: o.seq,
 					model: t
-				}), C(ts, { at: o.at })]
+				}), l(ns, { at: o.at })]
 			})
 		]
 	});
 }
-function rs({ seq: e, model: t }) {
+function is({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return C(i, { children: [C(n ? r : rt, { size: "small" }), C("span", {
+	return l(w, { children: [l(n ? C : r, { size: "small" }), l("span", {
 		class: "mark",
-		children: F(n ? "talk.read" : "talk.sent")
+		children: j(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function is({ event: e, to: t, ...n }) {
-	return C("div", {
+function as({ event: e, to: t, ...n }) {
+	return l("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			C(E, {}),
-			C("div", {
+			l(k, {}),
+			l("div", {
 				class: "what",
-				children: [C("b", { children: t }), C(es, {
+				children: [l("b", { children: t }), l(ts, {
 					event: e,
 					...n
 				})]
 			}),
-			C("span", {
+			l("span", {
 				class: "at",
-				children: C(ts, { at: e.at })
+				children: l(ns, { at: e.at })
 			})
 		]
 	});
 }
-function as({ event: e, model: t }) {
+function os({ event: e, model: t }) {
 	let { url: n } = e;
-	return C("p", {
+	return l("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			F("talk.shared", { name: t.isMine(e.by) ? F("talk.you") : J(t.parties.value.get(e.by ?? 0)) }),
+			j("talk.shared", { name: t.isMine(e.by) ? j("talk.you") : q(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? C("a", {
+			/^https?:\/\//i.test(n) ? l("a", {
 				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
 				children: n
-			}) : C("span", {
+			}) : l("span", {
 				dir: "auto",
 				children: n
 			})
@@ -1083,145 +1083,145 @@ function as({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var X = (e) => `e${e.seq}`;
-function os(e, { model: t, describe: n, unread: r }) {
+var Y = (e) => `e${e.seq}`;
+function ss(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = ss(s, t, n, a);
-		e && (o && ie(o.at, s.at) === 0 || i.push({
+		let e = cs(s, t, n, a);
+		e && (o && re(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), cs(i.at(-1), e), i.push(e), o = s);
+		}), ls(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function ss(e, t, n, r) {
+function cs(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: X(e),
+		key: Y(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: X(e),
+		key: Y(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: X(e),
+		key: Y(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: X(e),
+		key: Y(e),
 		event: e,
 		text: i
 	};
 }
-function cs(e, t) {
+function ls(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var Z = 120, ls = 80;
-function us({ model: e, events: t = e.events, Row: n = ds, describe: r = ro, whisper: i, author: a, original: o, customer: s, unread: l, pinned: u = 0, id: d, children: p }) {
-	let m = c(null), g = c(!0), _ = c(0), v = c(0), y = S(Z), b = !!s, x = h(() => le(() => (e.parties.value, os(b ? te(t.value) : t.value, {
+var X = 120, us = 80;
+function ds({ model: e, events: t = e.events, Row: r = ec, describe: a = io, whisper: o, author: s, original: u, customer: d, unread: f, pinned: m = 0, id: g, children: v }) {
+	let y = p(null), b = p(!0), x = p(0), S = p(0), C = c(X), w = !!d, T = _(() => n(() => (e.parties.value, ss(w ? tt(t.value) : t.value, {
 		model: e,
-		describe: (t) => r(t, e),
-		unread: l
+		describe: (t) => a(t, e),
+		unread: f
 	}))), [
 		e,
 		t,
-		r,
-		l,
-		b
-	]), w = h(() => le(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, T = x.value.slice(-y.value - u), ee = T.length < x.value.length, E = () => {
-		let { current: e } = m;
-		e && g.current && !u && (e.scrollTop = e.scrollHeight);
-	}, D = () => {
-		let { current: e } = m;
-		e && ee && (v.current = e.scrollHeight - e.scrollTop, y.value += Z);
+		a,
+		f,
+		w
+	]), E = _(() => n(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, D = T.value.slice(-C.value - m), O = D.length < T.value.length, k = () => {
+		let { current: e } = y;
+		e && b.current && !m && (e.scrollTop = e.scrollHeight);
+	}, A = () => {
+		let { current: e } = y;
+		e && O && (S.current = e.scrollHeight - e.scrollTop, C.value += X);
 	};
-	return f(() => {
-		m.current && v.current && (m.current.scrollTop = m.current.scrollHeight - v.current), v.current = 0;
-	}, [y.value]), f(() => {
-		w && (g.current = !0);
-	}, [w]), f(E), f(() => void (H.peek() ? Promise.resolve() : ei ??= ti()), []), I(() => {
-		let { current: e } = m;
+	return h(() => {
+		y.current && S.current && (y.current.scrollTop = y.current.scrollHeight - S.current), S.current = 0;
+	}, [C.value]), h(() => {
+		E && (b.current = !0);
+	}, [E]), h(k), h(() => void (B.peek() ? Promise.resolve() : ni ??= ri()), []), i(() => {
+		let { current: e } = y;
 		if (!e) return;
-		let t = new ResizeObserver(E);
+		let t = new ResizeObserver(k);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [u]), C("section", {
+	}, [m]), l("section", {
 		class: "roll",
-		ref: m,
+		ref: y,
 		onScroll: () => {
-			let { current: e } = m;
+			let { current: e } = y;
 			if (!e) return;
-			let t = e.scrollTop < _.current;
-			_.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < ls;
-			g.current = n || g.current && !t, e.scrollTop < ls ? D() : g.current && y.value > Z && (y.value = Z);
+			let t = e.scrollTop < x.current;
+			x.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < us;
+			b.current = n || b.current && !t, e.scrollTop < us ? A() : b.current && C.value > X && (C.value = X);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": F("talk.messages"),
-		children: C("div", {
-			class: a ? "flow authored" : "flow",
+		"aria-label": j("talk.messages"),
+		children: l("div", {
+			class: s ? "flow authored" : "flow",
 			children: [
-				ee && C("button", {
+				O && l("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: D,
-					children: F("talk.earlier")
+					onClick: A,
+					children: j("talk.earlier")
 				}),
-				C("div", {
+				l("div", {
 					class: "log",
-					id: d,
+					id: g,
 					role: "log",
-					"aria-label": F("talk.messages"),
+					"aria-label": j("talk.messages"),
 					"aria-relevant": "additions",
-					children: T.map((t) => C(n, {
+					children: D.map((t) => l(r, {
 						row: t,
 						model: e,
-						whisper: i,
-						author: a,
-						original: o,
-						customer: s
+						whisper: o,
+						author: s,
+						original: u,
+						customer: d
 					}, t.key))
 				}),
-				p
+				v
 			]
 		})
 	});
 }
-function ds({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function ec({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return C(uo, { at: e.at });
-		case "new": return C("p", {
+		case "day": return l(es, { at: e.at });
+		case "new": return l("p", {
 			class: "fresh",
-			children: F("talk.new")
+			children: j("talk.new")
 		});
-		case "line": return C("p", {
+		case "line": return l("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return C(as, {
+		case "link": return l(os, {
 			event: e.event,
 			model: t
 		});
-		case "file": return C(so, {
+		case "file": return l(co, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -1229,7 +1229,7 @@ function ds({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return C(ns, {
+		case "message": return l(rs, {
 			row: e,
 			model: t,
 			customer: a,
@@ -1240,62 +1240,62 @@ function ds({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/conversation/staff.ts
-var ec = (e, t) => {
+var tc = (e, t) => {
 	switch (e.type) {
-		case "queued": return P("event.queued", { queue: e.queue });
-		case "offered": return P("event.offered", { agent: e.agent });
-		case "assigned": return P("event.assigned", { agent: e.agent });
-		case "concluded": return P("event.concluded", { agent: e.agent });
-		case "transferred": return P("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return P("event.disposition", { code: e.code });
-		case "data": return P("event.data", { data: tc(e.set) });
-		case "idle_alert": return P("event.idle");
-		case "stopped": return P("event.stopped");
-		default: return e.type, ro(e, t);
+		case "queued": return M("event.queued", { queue: e.queue });
+		case "offered": return M("event.offered", { agent: e.agent });
+		case "assigned": return M("event.assigned", { agent: e.agent });
+		case "concluded": return M("event.concluded", { agent: e.agent });
+		case "transferred": return M("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return M("event.disposition", { code: e.code });
+		case "data": return M("event.data", { data: nc(e.set) });
+		case "idle_alert": return M("event.idle");
+		case "stopped": return M("event.stopped");
+		default: return e.type, io(e, t);
 	}
-}, tc = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${x(String(t))}`).join(", "), nc = (e) => P("talk.original", { time: A(e) });
-function rc(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? x(r) : J(n);
-	return e.type === "note" ? n || r ? P("event.noteFrom", { name: i }) : P("event.note") : typeof e.audience == "object" ? P("event.toOne", {
+}, nc = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${o(String(t))}`).join(", "), rc = (e) => M("talk.original", { time: A(e) });
+function ic(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? o(r) : q(n);
+	return e.type === "note" ? n || r ? M("event.noteFrom", { name: i }) : M("event.note") : typeof e.audience == "object" ? M("event.toOne", {
 		name: i,
-		only: J(t.party(e.audience.only))
-	}) : e.audience === "staff" ? P("event.toColleagues", { name: i }) : e.audience === "supervisors" ? P("event.toSupervisors", { name: i }) : null;
+		only: q(t.party(e.audience.only))
+	}) : e.audience === "staff" ? M("event.toColleagues", { name: i }) : e.audience === "supervisors" ? M("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describeCenter.ts
-function ic(e, t) {
+function ac(e, t) {
 	switch (e.type) {
 		case "identified": return dc(e, t);
 		case "consult_requested": {
-			let n = sc(e, t), r = P(`event.invited.${e.mode}`, {
+			let n = sc(e, t), r = M(`event.invited.${e.mode}`, {
 				from: n,
-				to: oc(e.target)
+				to: Z(e.target)
 			});
-			return e.note ? `${r}: ${x(e.note)}` : r;
+			return e.note ? `${r}: ${o(e.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return cc(e, t)?.mode === "consult" ? P("event.consultBegan", { name: o(e.agent) }) : null;
+		case "consult_accepted": return cc(e, t)?.mode === "consult" ? M("event.consultBegan", { name: s(e.agent) }) : null;
 		case "consult_ended": return tl(e, t);
 		case "parked": {
-			let t = P(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: N(e.due) });
-			return e.workbin ? `${t} (${a(e.workbin)})` : t;
+			let t = M(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: F(e.due) });
+			return e.workbin ? `${t} (${T(e.workbin)})` : t;
 		}
-		case "unparked": return e.why === "pull" ? null : P(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "unparked": return e.why === "pull" ? null : M(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
 		case "tags_changed": {
-			let t = [...e.added.map((e) => `+${L(e)}`), ...e.removed.map((e) => `−${L(e)}`)];
-			return P(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+			let t = [...e.added.map((e) => `+${a(e)}`), ...e.removed.map((e) => `−${a(e)}`)];
+			return M(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
 		}
-		case "reply_deadline_missed": return P(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		default: return e.type, ac(e, t);
+		case "reply_deadline_missed": return M(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		default: return e.type, oc(e, t);
 	}
 }
-function ac(e, t) {
-	if (e.type === "assigned" && e.via) return P(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: o(e.agent) });
+function oc(e, t) {
+	if (e.type === "assigned" && e.via) return M(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: s(e.agent) });
 	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && lc(e, t)) || e.type === "joined" && uc(e.party, t) || e.type === "left" && uc(t.party(e.party), t)) return null;
 }
-var oc = (e) => x("agent" in e ? o(e.agent) : g(e.queue));
+var Z = (e) => o("agent" in e ? s(e.agent) : v(e.queue));
 function sc({ by: e, by_staff: t, by_integration: n }, r) {
-	return x(r.party(e)?.nick || (t ? o(t) : n) || P("role.system"));
+	return o(r.party(e)?.nick || (t ? s(t) : n) || M("role.system"));
 }
 function Q(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
@@ -1303,7 +1303,7 @@ function Q(e, t, n) {
 var cc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), lc = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, uc = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
 function dc(e, t) {
 	let n = Q(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : P("event.relinked") : P(e.verified ? "event.identifiedVerified" : "event.identified");
+	return n ? n.contact_id === e.contact_id ? null : M("event.relinked") : M(e.verified ? "event.identifiedVerified" : "event.identified");
 }
 var el = {
 	declined: "event.invitationDeclined",
@@ -1314,7 +1314,7 @@ function tl(e, t) {
 	let n = cc(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
 	let r = Q(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? P("event.consultEnded", { name: o(r.agent) }) : null : P(el[e.why] ?? "event.invitationCancelled", { name: oc(n.target) });
+	return r ? n.mode === "consult" ? M("event.consultEnded", { name: s(r.agent) }) : null : M(el[e.why] ?? "event.invitationCancelled", { name: Z(n.target) });
 }
 // src/staff/describe.ts
 var nl = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
@@ -1322,76 +1322,76 @@ function rl(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: g(e.queue)
+			queue: v(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: o(e.agent)
+			agent: s(e.agent)
 		};
 		case "transferred": {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: b(n.step, nl(t)) }
+				to: { step: it(n.step, nl(t)) }
 			} : {
 				...e,
-				to: "agent" in n ? { agent: o(n.agent) } : { queue: g(n.queue) }
+				to: "agent" in n ? { agent: s(n.agent) } : { queue: v(n.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: v(e.code)
+			code: u(e.code)
 		};
 		default: return e;
 	}
 }
 var il = ["offered", "assigned"], al = (e, t) => {
-	let n = ic(e, t);
-	return n === void 0 ? il.includes(e.type) ? null : ec(rl(e, t), t) : n;
+	let n = ac(e, t);
+	return n === void 0 ? il.includes(e.type) ? null : tc(rl(e, t), t) : n;
 };
 function ol({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), s = i?.nick || (t ? o(t) : n);
-	return [a !== "flow" && (a !== "customer" || s !== "Customer") && s && x(s), P(`role.${a}`)].filter(Boolean).join(" · ");
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), c = i?.nick || (t ? s(t) : n);
+	return [a !== "flow" && (a !== "customer" || c !== "Customer") && c && o(c), M(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/parts/Choose.tsx
 var sl = 50;
 function $(e, t) {
-	let n = k(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = k(`${e} ${t} ${r}`);
+	let n = N(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = N(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = k(t), o = ({ label: e }) => k(e) === a ? 0 : 1, s = ({ label: e }) => +!k(e).startsWith(i);
+	}), [i = ""] = n, a = N(t), o = ({ label: e }) => N(e) === a ? 0 : 1, s = ({ label: e }) => +!N(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var cl = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => k(e) === k(t)));
+var cl = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => N(e) === N(t)));
 function ll({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = m(), l = c(null), u = c(null), d = S(!1), p = S(0), h = S(!1), g = !h.value && cl(n, r) !== void 0, _ = $(n, g ? "" : r).slice(0, sl), v = (e) => {
-		d.value = e && n.length > 0, p.value = Math.max(0, g ? _.findIndex(({ label: e }) => e === r) : 0);
-	}, y = (e) => e === r ? _[p.value] : $(n, e)[0], b = (e) => {
-		e && i(e.label), h.value = !1, d.value = !1;
+	let s = b(), u = p(null), d = p(null), f = c(!1), m = c(0), g = c(!1), _ = !g.value && cl(n, r) !== void 0, v = $(n, _ ? "" : r).slice(0, sl), y = (e) => {
+		f.value = e && n.length > 0, m.value = Math.max(0, _ ? v.findIndex(({ label: e }) => e === r) : 0);
+	}, x = (e) => e === r ? v[m.value] : $(n, e)[0], S = (e) => {
+		e && i(e.label), g.value = !1, f.value = !1;
 	};
-	return f(() => {
-		l.current && l.current.value !== r && (l.current.value = r);
-	}, [r]), f(() => {
-		let { current: e } = u, { current: t } = l;
-		if (!e || !t || (e.togglePopover(d.value), !d.value)) return;
+	return h(() => {
+		u.current && u.current.value !== r && (u.current.value = r);
+	}, [r]), h(() => {
+		let { current: e } = d, { current: t } = u;
+		if (!e || !t || (e.togglePopover(f.value), !f.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
 		Object.assign(e.style, {
 			left: `${n.left}px`,
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), C("div", {
+	}), l("div", {
 		class: "labelled choose",
 		children: [
-			C("label", {
+			l("label", {
 				class: "label",
 				for: s,
 				children: t
 			}),
-			C("input", {
-				ref: l,
+			l("input", {
+				ref: u,
 				id: s,
 				name: e,
 				class: "field",
@@ -1399,64 +1399,64 @@ function ll({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 				autocomplete: "off",
 				dir: "auto",
 				placeholder: a,
-				"aria-expanded": d.value,
+				"aria-expanded": f.value,
 				"aria-controls": `${s}-list`,
 				"aria-autocomplete": "list",
-				"aria-activedescendant": d.value && _[p.value] ? `${s}-${p.value}` : void 0,
+				"aria-activedescendant": f.value && v[m.value] ? `${s}-${m.value}` : void 0,
 				"aria-invalid": o ? !0 : void 0,
 				"aria-describedby": o ? `${s}-trouble` : void 0,
 				onInput: ({ currentTarget: e }) => {
-					h.value = !0, i(e.value), v(!0), p.value = 0;
+					g.value = !0, i(e.value), y(!0), m.value = 0;
 				},
 				onClick: () => {
-					h.value = !1, v(!0);
+					g.value = !1, y(!0);
 				},
-				onBlur: () => v(!1),
+				onBlur: () => y(!1),
 				onKeyDown: (e) => {
 					let t = {
 						ArrowDown: 1,
 						ArrowUp: -1
 					}[e.key];
-					if (t) d.value ? p.value = (p.value + t + _.length) % Math.max(1, _.length) : v(!0);
-					else if (e.key === "Enter" && d.value && y(e.currentTarget.value)) b(y(e.currentTarget.value));
-					else if (e.key === "Escape" && d.value) d.value = !1;
+					if (t) f.value ? m.value = (m.value + t + v.length) % Math.max(1, v.length) : y(!0);
+					else if (e.key === "Enter" && f.value && x(e.currentTarget.value)) S(x(e.currentTarget.value));
+					else if (e.key === "Escape" && f.value) f.value = !1;
 					else return;
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			C("div", {
+			l("div", {
 				id: `${s}-list`,
-				ref: u,
+				ref: d,
 				popover: "manual",
 				role: "listbox",
 				"aria-label": t,
 				class: "menu choices",
-				children: [_.map((e, t) => C("div", {
+				children: [v.map((e, t) => l("div", {
 					id: `${s}-${t}`,
 					role: "option",
 					tabIndex: -1,
-					"aria-selected": t === p.value,
+					"aria-selected": t === m.value,
 					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => b(e),
-					children: [C("span", {
+					onClick: () => S(e),
+					children: [l("span", {
 						class: "cut",
 						dir: "auto",
 						children: e.label
-					}), C("span", {
+					}), l("span", {
 						class: "soft small-text cut",
 						children: e.hint ?? e.group
 					})]
-				}, e.value + e.group)), _.length === 0 && C("div", {
+				}, e.value + e.group)), v.length === 0 && l("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: P("choose.none")
+					children: M("choose.none")
 				})]
 			}),
-			o && C("p", {
+			o && l("p", {
 				class: "trouble",
 				id: `${s}-trouble`,
 				role: "alert",
@@ -1467,52 +1467,52 @@ function ll({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 }
 // src/staff/parts/Tags.tsx
 var ul = 12;
-function dl({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }) {
-	let o = S(""), s = r.filter((e) => !n.includes(e)).map((e) => ({
+function dl({ label: e, addLabel: n, tags: r, available: i, onChange: o, id: s }) {
+	let u = c(""), d = i.filter((e) => !r.includes(e)).map((e) => ({
 		value: e,
-		label: L(e)
-	})), c = i && s.length > 0;
-	if (n.length === 0 && !c) return null;
-	let l = $(s, o.value).slice(0, ul), u = (e, t) => {
-		e && (t.closest("[popover]")?.hidePopover(), o.value = "", i?.({ add: [e] }));
+		label: a(e)
+	})), f = o && d.length > 0;
+	if (r.length === 0 && !f) return null;
+	let p = $(d, u.value).slice(0, ul), m = (e, t) => {
+		e && (t.closest("[popover]")?.hidePopover(), u.value = "", o?.({ add: [e] }));
 	};
-	return C("div", {
+	return l("div", {
 		class: "tags",
 		role: "group",
 		"aria-label": e,
-		children: [n.map((e) => C("span", {
+		children: [r.map((e) => l("span", {
 			class: "chip",
-			children: [L(e), i && C("button", {
+			children: [a(e), o && l("button", {
 				type: "button",
-				"aria-label": P("tags.remove", { tag: L(e) }),
-				onClick: () => i({ remove: [e] }),
-				children: C(w, { size: "small" })
+				"aria-label": M("tags.remove", { tag: a(e) }),
+				onClick: () => o({ remove: [e] }),
+				children: l(E, { size: "small" })
 			})]
-		}, e)), c && C(se, {
-			...a ? { id: a } : {},
-			label: t,
-			icon: ce,
+		}, e)), f && l(ne, {
+			...s ? { id: s } : {},
+			label: n,
+			icon: ee,
 			worded: !0,
 			children: [
-				C("input", {
+				l("input", {
 					class: "field",
-					"aria-label": P("tags.find"),
-					placeholder: P("tags.find"),
-					value: o.value,
-					onInput: ({ currentTarget: e }) => o.value = e.value,
+					"aria-label": M("tags.find"),
+					placeholder: M("tags.find"),
+					value: u.value,
+					onInput: ({ currentTarget: e }) => u.value = e.value,
 					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), u($(s, e.currentTarget.value)[0]?.value, e.currentTarget));
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), m($(d, e.currentTarget.value)[0]?.value, e.currentTarget));
 					}
 				}),
-				l.map(({ value: e, label: t }) => C(M, {
+				p.map(({ value: e, label: n }) => l(t, {
 					bare: !0,
 					small: !0,
-					onClick: ({ currentTarget: t }) => u(e, t),
-					children: t
+					onClick: ({ currentTarget: t }) => m(e, t),
+					children: n
 				}, e)),
-				l.length === 0 && C("p", {
+				p.length === 0 && l("p", {
 					class: "soft",
-					children: P("choose.none")
+					children: M("choose.none")
 				})
 			]
 		})]
@@ -1520,15 +1520,15 @@ function dl({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }
 }
 // src/staff/record.ts
 async function eu(e, t = "") {
-	let { events: n } = await d("GET /v1/records/{session}/transcript", {
+	let { events: n } = await S("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new de({
+	}), r = new ce({
 		session: e,
-		store: new D("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === l.peek()?.agent,
-		token: () => l.peek()?.token ?? "",
+		store: new O("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === m.peek()?.agent,
+		token: () => m.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
@@ -1536,4 +1536,4 @@ async function eu(e, t = "") {
 	for (let e of n) r.receive({ event: e });
 	return r;
 }
-export { R as A, ln as C, lt as D, ut as E, dt as O, ai as S, en as T, ua as _, cl as a, U as b, oc as c, us as d, ds as f, eo as g, J as h, $ as i, ot as j, ct as k, nc as l, io as m, dl as n, ol as o, so as p, ll as r, al as s, eu as t, rc as u, oa as v, on as w, ii as x, q as y };
+export { L as A, un as C, ut as D, dt as E, en as O, oi as S, tn as T, da as _, cl as a, H as b, Z as c, ds as d, ec as f, to as g, q as h, $ as i, st as j, lt as k, rc as l, ao as m, dl as n, ol as o, co as p, ll as r, al as s, eu as t, ic as u, sa as v, sn as w, ai as x, K as y };

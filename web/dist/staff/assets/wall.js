@@ -1,4 +1,4 @@
-import { At as e, Bn as t, Cn as n, Gt as r, Ht as i, Mn as a, Mt as o, Nt as s, St as c, T as l, Tn as u, Tt as d, Vn as f, Yt as p, a as m, fn as h, i as g, n as _, nn as v, o as y, on as b, s as x, t as S, w as C, wn as w, x as T, zn as E } from "./shared.js";
+import { Bn as e, Ct as t, E as n, En as r, Et as i, Hn as a, Kt as o, Nn as s, Nt as c, Pt as l, S as u, T as d, Tn as f, Ut as p, Vn as m, Xt as h, a as g, i as _, jt as v, n as y, o as b, pn as x, rn as S, s as C, sn as w, t as T, wn as E } from "./shared.js";
 import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
 var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
@@ -10,45 +10,45 @@ function F(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: S(r.map((e) => e.service_level_target / 100)),
+		target: T(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, t) => e.toLocaleString(n.value, {
+var I = (e, t) => e.toLocaleString(E.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
 function L({ queues: e }) {
-	let t = F(e), { target: r, asaMs: a } = t, o = T(() => i("GET /v1/statistics/metrics", {}), "").data.value, s = (e) => d("div", {
+	let t = F(e), { target: n, asaMs: r } = t, a = u(() => p("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => i("div", {
 		"data-metric": e,
-		children: [d("dt", { children: O(`today.${e}`) }), d("dd", { children: t[e].toLocaleString(n.value) })]
+		children: [i("dt", { children: O(`today.${e}`) }), i("dd", { children: t[e].toLocaleString(E.value) })]
 	});
-	return d("section", {
+	return i("section", {
 		class: "card today",
-		children: [d("h2", { children: [O("today.title"), o?.sample && d("small", { children: O("today.sample") })] }), d("dl", { children: [
-			s("offered"),
-			s("answered"),
-			s("abandoned"),
-			d("div", {
+		children: [i("h2", { children: [O("today.title"), a?.sample && i("small", { children: O("today.sample") })] }), i("dl", { children: [
+			o("offered"),
+			o("answered"),
+			o("abandoned"),
+			i("div", {
 				"data-metric": "service_level",
-				children: [d("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), d("dd", { children: d(R, { queues: e }) })]
+				children: [i("dt", { children: n === null ? O("today.level") : O("today.levelTarget", { target: I(n, 0) }) }), i("dd", { children: i(R, { queues: e }) })]
 			}),
-			d("div", {
+			i("div", {
 				"data-metric": "asa",
-				children: [d("dt", { children: O("today.asa") }), d("dd", { children: a === null ? "–" : h(Math.round(a / 1e3)) })]
+				children: [i("dt", { children: O("today.asa") }), i("dd", { children: r === null ? "–" : x(Math.round(r / 1e3)) })]
 			})
 		] })]
 	});
 }
 function R({ queues: e }) {
-	let { serviceLevel: t, target: n } = F(e), r = _(t, n);
-	return d("span", {
-		class: `time ${r}`,
+	let { serviceLevel: n, target: r } = F(e), a = y(n, r);
+	return i("span", {
+		class: `time ${a}`,
 		children: [
-			r && d(c, {}),
-			t === null ? "–" : I(t, 1),
-			r && d("span", {
+			a && i(t, {}),
+			n === null ? "–" : I(n, 1),
+			a && i("span", {
 				class: "unseen",
 				children: [", ", O("today.missed")]
 			})
@@ -58,29 +58,29 @@ function R({ queues: e }) {
 // src/watch/wall/Wall.tsx
 var z = 8;
 function B({ who: t }) {
-	let n = u(null), r = a(() => {
-		let e = new m(t, {
-			store: new p("sessionStorage", "holdfast.wall."),
+	let a = r(null), o = s(() => {
+		let e = new g(t, {
+			store: new h("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (n.value = e.board);
+				e.board && (a.value = e.board);
 			},
 			onConnect: () => {
-				o(), e.send({
+				c(), e.send({
 					op: "follow",
-					id: v(),
+					id: S(),
 					what: "board"
 				});
 			}
 		});
 		return e;
 	}, []);
-	E(() => {
-		r.start();
+	e(() => {
+		o.start();
 		let e = [
-			l(() => r.lastReceivedAt),
+			n(() => o.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					P(e, new Date()) && await i("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					P(e, new Date()) && await p("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -92,116 +92,116 @@ function B({ who: t }) {
 			}()
 		];
 		return () => {
-			r.stop();
+			o.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let s = g.value.unit ?? "", c = e.value?.units.find((e) => e.unit === s)?.title || s;
-	return d("main", {
-		class: `wall ${C.value ? "" : "lost"}`,
+	let l = _.value.unit ?? "", u = v.value?.units.find((e) => e.unit === l)?.title || l;
+	return i("main", {
+		class: `wall ${d.value ? "" : "lost"}`,
 		children: [
-			d("h1", {
+			i("h1", {
 				class: "unseen",
 				children: O("wall.title")
 			}),
-			n.value ? d(V, { board: j(n.value, s) }) : d("p", {
+			a.value ? i(V, { board: j(a.value, l) }) : i("p", {
 				role: "status",
 				children: O("board.waits")
 			}),
-			d("footer", { children: [
-				d(x, {}),
-				d("span", { class: "grow" }),
-				d("span", { children: c || O("wall.everything") })
+			i("footer", { children: [
+				i(C, {}),
+				i("span", { class: "grow" }),
+				i("span", { children: u || O("wall.everything") })
 			] })
 		]
 	});
 }
 function V({ board: e }) {
-	let n = e.today?.queues;
-	return d(t, { children: [
-		d(k, {
+	let t = e.today?.queues;
+	return i(m, { children: [
+		i(k, {
 			board: e,
 			trend: {}
 		}),
-		n && d(L, { queues: n }),
-		d("section", {
+		t && i(L, { queues: t }),
+		i("section", {
 			class: "card",
-			children: d("table", { children: [d("thead", { children: d("tr", { children: [
-				d("th", {
+			children: i("table", { children: [i("thead", { children: i("tr", { children: [
+				i("th", {
 					scope: "col",
 					children: O("queues.name")
 				}),
-				d("th", {
+				i("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.line")
 				}),
-				d("th", {
+				i("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.longest")
 				}),
-				d("th", {
+				i("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.room")
 				}),
-				n && d(t, { children: [d("th", {
+				t && i(m, { children: [i("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueOffered")
-				}), d("th", {
+				}), i("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueLevel")
 				})] })
-			] }) }), d("tbody", { children: A(e.queues).slice(0, z).map((e) => d(H, {
+			] }) }), i("tbody", { children: A(e.queues).slice(0, z).map((e) => i(H, {
 				row: e,
-				today: n?.filter(({ queue: t }) => t === e.queue)
+				today: t?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: e, waiting: n, longest_since: r, ready: i }, today: a }) {
-	let o = D(r);
-	return d("tr", {
+function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: a }) {
+	let o = D(n);
+	return i("tr", {
 		class: o.heat,
 		children: [
-			d("th", {
+			i("th", {
 				scope: "row",
-				children: [d("span", {
+				children: [i("span", {
 					class: `tide ${o.heat}`,
 					style: { "--t": o.part }
-				}), d("span", {
+				}), i("span", {
 					dir: "auto",
-					children: s(e)
+					children: l(e)
 				})]
 			}),
-			d("td", {
+			i("td", {
 				class: "n",
-				children: n
+				children: t
 			}),
-			d("td", {
+			i("td", {
 				class: "n time",
-				children: r ? h(o.seconds) : "–"
+				children: n ? x(o.seconds) : "–"
 			}),
-			d("td", {
-				class: `n ${n > 0 && i === 0 ? "bad" : ""}`,
-				children: i
+			i("td", {
+				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
+				children: r
 			}),
-			a && d(t, { children: [d("td", {
+			a && i(m, { children: [i("td", {
 				class: "n",
 				children: a[0]?.offered ?? 0
-			}), d("td", {
+			}), i("td", {
 				class: "n",
-				children: d(R, { queues: a })
+				children: i(R, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var U = document.getElementById("page");
-await w(navigator.languages, b), U && f(d(function() {
-	let e = r.value;
-	return e ? d(B, { who: e }, e.agent) : d(y, {});
+await f(navigator.languages, w), U && a(i(function() {
+	let e = o.value;
+	return e ? i(B, { who: e }, e.agent) : i(b, {});
 }, {}), U);

@@ -1,73 +1,73 @@
-import { A as e, An as t, At as n, Bn as r, D as i, E as a, En as o, Et as s, Fn as c, Gt as l, Ht as u, It as d, Kt as f, Lt as p, Mn as m, Mt as h, Nt as g, Q as ee, Qt as _, S as v, Sn as y, St as te, Tn as b, Tt as x, U as S, Vn as ne, Wt as re, X as ie, Xt as ae, Y as oe, Yt as se, a as ce, c as le, cn as ue, f as C, fn as w, ft as de, i as T, it as E, jn as D, jt as O, k, kn as A, l as et, nn as j, o as tt, on as nt, pt as rt, r as M, u as N, wn as it, x as at, y as ot, yn as P, zn as F } from "./shared.js";
+import { $ as e, $t as t, A as n, An as r, Bn as i, C as a, Cn as o, Ct as s, D as c, Dn as l, Dt as u, En as d, Et as f, Gt as p, Hn as m, In as h, Kt as g, Lt as _, Mn as v, Mt as y, Nn as ee, Nt as b, O as te, Pt as x, Rt as S, S as ne, Tn as re, Ut as ie, Vn as C, W as w, X as ae, Xt as oe, Z as se, Zt as ce, a as le, at as T, b as ue, bn as E, c as de, f as D, i as O, j as et, jn as k, jt as A, l as tt, ln as nt, mt as rt, o as it, pn as j, pt as at, qt as M, r as N, rn as P, sn as ot, u as F } from "./shared.js";
 import { C as st, D as ct, a as lt, g as ut, k as I, m as dt, r as en, w as tn } from "./talk.js";
 import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
-import { n as tr, t as nr, v as V } from "./channels.js";
+import { n as tr, t as nr, y as V } from "./channels.js";
 // src/watch/board/Routing.tsx
 var rr = 3e3;
 function ir({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: i } = at(() => u("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(a.value / rr)), { value: o } = r, s = i.value ? ot(i.value) : "";
-	return x(ct, {
-		title: z("routing.title", { name: y(t) }),
+	let { data: r, problem: i } = ne(() => ie("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(c.value / rr)), { value: a } = r, s = i.value ? ue(i.value) : "";
+	return f(ct, {
+		title: z("routing.title", { name: o(t) }),
 		error: s,
 		onClose: n,
 		children: [
-			!o && !s && x("p", {
+			!a && !s && f("p", {
 				class: "soft",
 				children: z("board.waits")
 			}),
-			o?.waiting && x(ar, { wait: o.waiting }),
-			o && o.decisions.length > 0 && x("section", {
+			a?.waiting && f(ar, { wait: a.waiting }),
+			a && a.decisions.length > 0 && f("section", {
 				class: "routing",
-				children: [x("h3", { children: z("routing.whyAgent") }), o.decisions.toReversed().map((e) => x(or, { decision: e }, e.seq))]
+				children: [f("h3", { children: z("routing.whyAgent") }), a.decisions.toReversed().map((e) => f(or, { decision: e }, e.seq))]
 			}),
-			o && !o.waiting && o.decisions.length === 0 && x("p", { children: z("routing.none") })
+			a && !a.waiting && a.decisions.length === 0 && f("p", { children: z("routing.none") })
 		]
 	});
 }
 var H = ({ queue: e, skills: t }) => {
-	let n = p(t);
-	return y(n ? `${g(e)} (${n})` : g(e));
+	let n = S(t);
+	return o(n ? `${x(e)} (${n})` : x(e));
 };
 function ar({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return x("section", {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: s } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return f("section", {
 		class: "routing",
 		children: [
-			x("h3", { children: z("routing.whyWaiting") }),
-			x("p", { children: [
+			f("h3", { children: z("routing.whyWaiting") }),
+			f("p", { children: [
 				z("routing.position", {
 					position: t,
-					queue: y(g(n))
+					queue: o(x(n))
 				}),
 				" ",
-				r !== null && z("routing.estimate", { time: w(r) })
+				r !== null && z("routing.estimate", { time: j(r) })
 			] }),
-			i?.agent && x("p", { children: z("routing.prefers", {
-				name: y(s(i.agent)),
-				time: w(i.remaining_s)
+			i?.agent && f("p", { children: z("routing.prefers", {
+				name: o(u(i.agent)),
+				time: j(i.remaining_s)
 			}) }),
-			x("p", { children: [
+			f("p", { children: [
 				z("routing.targets", { targets: c.map(H).join(", ") }),
 				" ",
 				a && z("routing.next", {
 					target: H(a.tier),
-					time: w(a.in_s)
+					time: j(a.in_s)
 				})
 			] }),
-			x("p", { children: x("b", { children: o ? z("routing.eligible", {
+			f("p", { children: f("b", { children: s ? z("routing.eligible", {
 				eligible: e.eligible,
-				signedIn: o
+				signedIn: s
 			}) : z("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => x("p", {
+			e.excluded.map(({ cause: e, agents: t }) => f("p", {
 				class: "row",
 				children: [
-					x("span", {
+					f("span", {
 						class: "grow",
 						children: z(`cause.${e}`)
 					}),
-					x("span", {
+					f("span", {
 						class: "full",
-						style: { "--t": t / o }
+						style: { "--t": t / s }
 					}),
 					t
 				]
@@ -76,42 +76,42 @@ function ar({ wait: e }) {
 	});
 }
 function or({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: c } = e, l = p(a?.levels), u = a?.tier ? [
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: s, skipped: c } = e, l = S(a?.levels), d = a?.tier ? [
 		z("routing.chosen", {
 			count: a.eligible,
-			idle: w(a.idle_s)
+			idle: j(a.idle_s)
 		}),
 		l && z("routing.skills", { skills: l }),
 		z("routing.tier", {
 			tier: a.tier,
-			queue: y(g(r)),
+			queue: o(x(r)),
 			ahead: a.ahead
 		}),
-		o && z("routing.runnerUp", { name: y(s(o)) })
+		s && z("routing.runnerUp", { name: o(u(s)) })
 	] : [z(a ? "routing.preferred" : "routing.unknown")];
-	return x("div", {
+	return f("div", {
 		class: "decision",
 		children: [
-			x("p", {
+			f("p", {
 				class: "row",
-				children: [x("b", {
+				children: [f("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: s(n ?? "")
-				}), x("span", {
+					children: u(n ?? "")
+				}), f("span", {
 					class: "soft",
 					children: [
 						z(`outcome.${i}`),
 						", ",
-						ue(Date.parse(t))
+						nt(Date.parse(t))
 					]
 				})]
 			}),
-			x("p", { children: u.filter(Boolean).join(" ") }),
-			c.map((e) => x("p", {
+			f("p", { children: d.filter(Boolean).join(" ") }),
+			c.map((e) => f("p", {
 				class: "soft",
 				children: z("routing.skipped", {
-					name: y(s(e.agent ?? "")),
+					name: o(u(e.agent ?? "")),
 					cause: z(`cause.${e.cause}`)
 				})
 			}, e.agent))
@@ -121,73 +121,73 @@ function or({ decision: e }) {
 // src/watch/Asks.tsx
 function sr({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? x(ir, {
+	return t ? t.what === "routing" ? f(ir, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? x(lr, {
+	}) : t.what === "hand" ? f(lr, {
 		asks: t,
 		supervisor: e
-	}, t.session) : x(ur, {
+	}, t.session) : f(ur, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
 function cr() {
-	let e = n.value?.queues ?? [], t = n.value?.agents ?? [];
+	let e = A.value?.queues ?? [], t = A.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: g(e),
+		label: x(e),
 		group: z("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(g).join(", "),
+		hint: n.map(x).join(", "),
 		group: z("hand.colleague")
 	}))];
 }
-function lr({ asks: { session: t, name: n }, supervisor: r }) {
-	let i = b(""), a = b(""), o = cr(), s = () => r.dialog.value = null, c = (e) => {
-		let n = new FormData(e), i = String(n.get("target") ?? "").trim(), c = lt(o, i);
-		if (!c) {
-			a.value = z("hand.unknown", { name: y(i) });
+function lr({ asks: { session: e, name: t }, supervisor: r }) {
+	let i = d(""), a = d(""), s = cr(), c = () => r.dialog.value = null, l = (t) => {
+		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), l = lt(s, i);
+		if (!l) {
+			a.value = z("hand.unknown", { name: o(i) });
 			return;
 		}
-		let [l = "", u = ""] = c.value.split(/ (.*)/s);
-		s(), r.transfer(t, l === "agent" ? { agent: u } : { queue: u }, c.label, String(n.get("word") ?? "").trim());
-	}, l = z("hand.title", { name: y(n) });
-	return x(I, {
-		label: l,
+		let [u = "", d = ""] = l.value.split(/ (.*)/s);
+		c(), r.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(n.get("word") ?? "").trim());
+	}, u = z("hand.title", { name: o(t) });
+	return f(I, {
+		label: u,
 		class: "ask",
-		onClose: s,
-		children: x("form", {
+		onClose: c,
+		children: f("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), c(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				x("h2", { children: l }),
-				x(en, {
+				f("h2", { children: u }),
+				f(en, {
 					name: "target",
 					label: z("hand.to"),
-					choices: o,
+					choices: s,
 					text: i.value,
 					onText: (e) => {
 						i.value = e, a.value = "";
 					},
 					trouble: a.value
 				}),
-				x(e, {
+				f(et, {
 					label: z("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				x("div", {
+				f("div", {
 					class: "row",
-					children: [x(k, {
+					children: [f(n, {
 						type: "submit",
 						primary: !0,
 						children: z("hand.go")
-					}), x(k, {
-						onClick: s,
+					}), f(n, {
+						onClick: c,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -195,27 +195,27 @@ function lr({ asks: { session: t, name: n }, supervisor: r }) {
 		})
 	});
 }
-function ur({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = () => n.dialog.value = null, i = z("close.title", { name: y(t) });
-	return x(I, {
-		label: i,
+function ur({ asks: { session: e, name: t }, supervisor: r }) {
+	let i = () => r.dialog.value = null, a = z("close.title", { name: o(t) });
+	return f(I, {
+		label: a,
 		class: "ask",
-		onClose: r,
-		children: x("form", {
+		onClose: i,
+		children: f("form", {
 			onSubmit: (t) => {
-				t.preventDefault(), r(), n.close(e);
+				t.preventDefault(), i(), r.close(e);
 			},
 			children: [
-				x("h2", { children: i }),
-				x("p", { children: z("close.what") }),
-				x("div", {
+				f("h2", { children: a }),
+				f("p", { children: z("close.what") }),
+				f("div", {
 					class: "row",
-					children: [x(k, {
+					children: [f(n, {
 						type: "submit",
 						primary: !0,
 						children: z("act.close")
-					}), x(k, {
-						onClick: r,
+					}), f(n, {
+						onClick: i,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -226,31 +226,31 @@ function ur({ asks: { session: e, name: t }, supervisor: n }) {
 // src/watch/board/Agents.tsx
 function U({ agents: e, supervisor: t }) {
 	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
-	return x("section", {
+	return f("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			x("h2", {
+			f("h2", {
 				id: "agents",
 				children: [
 					z("agents.title"),
 					" ",
-					x("span", { children: z("agents.signedIn", { count: n }) })
+					f("span", { children: z("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && x("p", {
+			r.length === 0 && f("p", {
 				class: "none",
 				children: z("agents.none")
 			}),
-			r.map(([e, n]) => x("div", {
+			r.map(([e, n]) => f("div", {
 				class: "group",
-				children: [x("h3", { children: [
+				children: [f("h3", { children: [
 					z(`agents.${e}`),
 					" ",
-					x("span", { children: n.length })
-				] }), x("ul", {
+					f("span", { children: n.length })
+				] }), f("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => x(dr, {
+					children: n.map((n) => f(dr, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -260,55 +260,55 @@ function U({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function dr({ row: e, group: t, supervisor: n }) {
-	let { agent: r, nick: a, busy: o, capacity: s, reason: c, since: l } = e, u = n.followed.value.includes(r), d = y(a), f = rn(e), m = e.state === "ready" ? "not_ready" : "ready", h = p(e.skills);
-	return x("li", { children: [
-		x("button", {
+function dr({ row: e, group: t, supervisor: r }) {
+	let { agent: i, nick: a, busy: s, capacity: c, reason: l, since: u } = e, d = r.followed.value.includes(i), p = o(a), m = rn(e), h = e.state === "ready" ? "not_ready" : "ready", g = S(e.skills);
+	return f("li", { children: [
+		f("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": u,
-			title: z(u ? "agents.unfollow" : "agents.follow", { name: d }),
-			onClick: () => u ? n.unfollow(r) : n.follow(r),
-			children: [x("span", {
+			"aria-pressed": d,
+			title: z(d ? "agents.unfollow" : "agents.follow", { name: p }),
+			onClick: () => d ? r.unfollow(i) : r.follow(i),
+			children: [f("span", {
 				class: "cut",
 				dir: "auto",
 				children: a
-			}), x(oe, { size: "small" })]
+			}), f(ae, { size: "small" })]
 		}),
-		t === "look" && x("span", {
+		t === "look" && f("span", {
 			class: "soft cut grow",
-			children: z("agents.lost", { count: o })
+			children: z("agents.lost", { count: s })
 		}),
-		t === "away" && x("span", {
+		t === "away" && f("span", {
 			class: "soft cut grow",
-			children: c === "no_answer" ? z("agents.noAnswer") : c
+			children: l === "no_answer" ? z("agents.noAnswer") : l
 		}),
-		t === "away" && f === 0 ? x("span", {
+		t === "away" && m === 0 ? f("span", {
 			class: "end soft",
-			children: l ? w(i(l)) : ""
-		}) : x("button", {
+			children: u ? j(te(u)) : ""
+		}) : f("button", {
 			type: "button",
 			class: "load end",
-			title: z("agents.listOf", { name: d }),
-			onClick: () => M({ agent: r }),
-			children: [x("span", {
+			title: z("agents.listOf", { name: p }),
+			onClick: () => N({ agent: i }),
+			children: [f("span", {
 				class: "full",
-				style: { "--t": s ? Math.min(1, f / s) : 1 }
+				style: { "--t": c ? Math.min(1, m / c) : 1 }
 			}), z("agents.load", {
-				busy: f,
-				capacity: s
+				busy: m,
+				capacity: c
 			})]
 		}),
-		t !== "look" && O() && x(C, {
-			label: z("agents.actions", { name: d }),
-			icon: E,
-			children: [h && x("p", {
+		t !== "look" && y() && f(D, {
+			label: z("agents.actions", { name: p }),
+			icon: T,
+			children: [g && f("p", {
 				class: "soft",
-				children: z("routing.skills", { skills: h })
-			}), x(k, {
+				children: z("routing.skills", { skills: g })
+			}), f(n, {
 				bare: !0,
-				onClick: () => void n.setAgentState(r, d, m),
-				children: z(`agents.${m}`)
+				onClick: () => void r.setAgentState(i, p, h),
+				children: z(`agents.${h}`)
 			})]
 		})
 	] });
@@ -316,15 +316,15 @@ function dr({ row: e, group: t, supervisor: n }) {
 // src/watch/board/Overdue.tsx
 function ei({ board: e }) {
 	let t = R(e).filter(({ overdue: e }) => e).length;
-	return x("div", {
+	return f("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
-		children: [t > 0 && x("span", {
+		children: [t > 0 && f("span", {
 			class: "grow",
 			children: z("overdue.count", { count: t })
-		}), t > 0 && T.value.state !== "overdue" && x(k, {
+		}), t > 0 && O.value.state !== "overdue" && f(n, {
 			small: !0,
-			onClick: () => M({
+			onClick: () => N({
 				state: "overdue",
 				queue: "",
 				service: "",
@@ -350,19 +350,19 @@ function ti(e, t, n) {
 	}))];
 }
 function W(e, t, n = "") {
-	let r = b(!1), i = c(e), a = c(n), o = a.current === n;
+	let r = d(!1), i = h(e), a = h(n), o = a.current === n;
 	a.current = n;
 	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
 	i.current = s.map(({ row: e }) => e);
-	let l = (e) => () => r.value = e;
+	let c = (e) => () => r.value = e;
 	return {
 		list: s,
 		hands: {
-			onPointerEnter: l(!0),
-			onPointerLeave: l(!1),
+			onPointerEnter: c(!0),
+			onPointerLeave: c(!1),
 			onFocusIn: ({ target: e }) => {
 				e.matches(":focus-visible") && (r.value = !0);
 			},
@@ -383,42 +383,42 @@ var G = 50, ni = [
 	"after"
 ];
 function ri({ supervisor: e, board: t }) {
-	let r = b(G), i = T.value, o = on(R(t), i, {
-		late: a.value - B.value * 1e3,
-		unitOf: (e) => n.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: s
-	}), { list: c, hands: l } = W(o, ({ session: e }) => e, JSON.stringify(i)), u = [
+	let r = d(G), i = O.value, a = on(R(t), i, {
+		late: c.value - B.value * 1e3,
+		unitOf: (e) => A.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: u
+	}), { list: o, hands: s } = W(a, ({ session: e }) => e, JSON.stringify(i)), l = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => i[e]), d = t.more.waiting + t.more.open;
-	return x("section", {
+	].some((e) => i[e]), p = t.more.waiting + t.more.open;
+	return f("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			x("h2", {
+			f("h2", {
 				id: "people",
 				children: [
 					z("people.title"),
 					" ",
-					x("span", { children: [
-						z("people.count", { count: o.length }),
+					f("span", { children: [
+						z("people.count", { count: a.length }),
 						" ",
-						d > 0 && z("people.more", { count: d })
+						p > 0 && z("people.more", { count: p })
 					] })
 				]
 			}),
-			x(ii, { board: t }),
-			c.length === 0 ? x("p", {
+			f(ii, { board: t }),
+			o.length === 0 ? f("p", {
 				class: "none",
 				children: [
-					z(u ? "people.noneFound" : "people.none"),
+					z(l ? "people.noneFound" : "people.none"),
 					" ",
-					u && x(k, {
+					l && f(n, {
 						small: !0,
-						onClick: () => M({
+						onClick: () => N({
 							state: "",
 							queue: "",
 							service: "",
@@ -428,71 +428,71 @@ function ri({ supervisor: e, board: t }) {
 						children: z("people.clear")
 					})
 				]
-			}) : x("table", {
+			}) : f("table", {
 				class: "waits",
-				...l,
-				children: [x("thead", { children: x("tr", { children: [
+				...s,
+				children: [f("thead", { children: f("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => x("th", {
+				].map((e) => f("th", {
 					scope: "col",
 					class: e,
-					children: x("span", {
+					children: f("span", {
 						class: "unseen",
 						children: z(`people.${e}`)
 					})
-				}, e)) }) }), x("tbody", { children: c.slice(0, r.value).map(({ row: t, gone: n }) => x(oi, {
+				}, e)) }) }), f("tbody", { children: o.slice(0, r.value).map(({ row: t, gone: n }) => f(oi, {
 					row: t,
 					gone: n,
 					supervisor: e
 				}, t.session)) })]
 			}),
-			c.length > r.value && x(k, {
+			o.length > r.value && f(n, {
 				bare: !0,
 				small: !0,
 				class: "rest",
 				onClick: () => r.value += G,
-				children: z("people.rest", { count: Math.min(G, c.length - r.value) })
+				children: z("people.rest", { count: Math.min(G, o.length - r.value) })
 			})
 		]
 	});
 }
 function ii({ board: e }) {
-	let t = (e) => e === "late" ? z("people.late", { time: w(B.value) }) : z(e ? `people.${e}` : "people.all"), r = n.value?.services ?? [];
-	return x("div", {
+	let t = (e) => e === "late" ? z("people.late", { time: j(B.value) }) : z(e ? `people.${e}` : "people.all"), n = A.value?.services ?? [];
+	return f("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": z("people.title"),
 		children: [
-			x("label", {
+			f("label", {
 				class: "find",
-				children: [x(de, {}), x("input", {
+				children: [f(at, {}), f("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: z("people.find"),
 					"aria-label": z("people.find"),
-					value: T.value.text ?? "",
-					onInput: ({ currentTarget: e }) => M({ text: e.value })
+					value: O.value.text ?? "",
+					onInput: ({ currentTarget: e }) => N({ text: e.value })
 				})]
 			}),
-			x(K, {
+			f(K, {
 				name: "state",
 				label: z("people.state"),
 				all: ni.map((e) => [e, t(e)])
 			}),
-			x(K, {
+			f(K, {
 				name: "queue",
 				label: z("people.queue"),
-				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, g(e)])]
+				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, x(e)])]
 			}),
-			r.length > 1 && x(K, {
+			n.length > 1 && f(K, {
 				name: "service",
 				label: z("people.service"),
-				all: [["", z("people.anyService")], ...r.map(({ service: e }) => [e, d(e)])]
+				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, _(e)])]
 			}),
-			x(K, {
+			f(K, {
 				name: "agent",
 				label: z("people.agent"),
 				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -501,111 +501,111 @@ function ii({ board: e }) {
 	});
 }
 function K({ name: e, label: t, all: n }) {
-	let r = T.value[e] ?? "";
-	return x("select", {
+	let r = O.value[e] ?? "";
+	return f("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => M({ [e]: t.value }),
-		children: n.map(([e, t]) => x("option", {
+		onChange: ({ currentTarget: t }) => N({ [e]: t.value }),
+		children: n.map(([e, t]) => f("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
 function ai({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? z("people.inLine", { queue: y(g(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: y(s(n)) }) : z("people.alone");
+	return e === "waiting" ? z("people.inLine", { queue: o(x(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: o(u(n)) }) : z("people.alone");
 }
 function oi({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: o, state: s, since: c } = e, l = i || z("people.customer"), u = s === "waiting" ? L(c) : null, f = u?.seconds ?? (a.value - Date.parse(c)) / 1e3;
-	return x("tr", {
+	let { session: r, nick: i, service: a, state: l, since: u } = e, d = i || z("people.customer"), p = l === "waiting" ? L(u) : null, m = p?.seconds ?? (c.value - Date.parse(u)) / 1e3;
+	return f("tr", {
 		class: t ? "gone" : "",
 		children: [
-			x("th", {
+			f("th", {
 				scope: "row",
-				children: x("button", {
+				children: f("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("act.lookAt", { name: y(l) }),
+					title: z("act.lookAt", { name: o(d) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
-					children: l
+					children: d
 				})
 			}),
-			x("td", {
+			f("td", {
 				class: "middle",
-				children: [x("span", {
+				children: [f("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						x(V, { channel: e.channel }),
+						f(V, { channel: e.channel }),
 						" ",
-						d(o)
+						_(a)
 					]
-				}), !t && x(si, {
+				}), !t && f(si, {
 					row: e,
-					name: l,
+					name: d,
 					supervisor: n
 				})]
 			}),
-			x("td", {
+			f("td", {
 				class: "cut",
 				title: e.overdue ? z("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && x(te, {
+					e.overdue && !t && f(s, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && x("span", {
+					e.overdue && !t && f("span", {
 						class: "unseen",
 						children: z("people.overdue")
 					}),
 					t ? z("people.gone") : ai(e)
 				]
 			}),
-			x("td", {
-				class: `n time ${u?.heat ?? ""}`,
-				children: t ? "–" : w(f)
+			f("td", {
+				class: `n time ${p?.heat ?? ""}`,
+				children: t ? "–" : j(m)
 			})
 		]
 	});
 }
-function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(e);
-	return x("span", {
+function si({ row: { session: e, state: t, agent: r }, name: i, supervisor: a }) {
+	let { take: o } = a, s = o.wanted.value.has(e);
+	return f("span", {
 		class: "acts",
 		children: [
-			x(k, {
+			f(n, {
 				small: !0,
-				onClick: () => i.monitor(e),
+				onClick: () => a.monitor(e),
 				children: z("act.look")
 			}),
-			x(k, {
+			f(n, {
 				small: !0,
 				title: z("act.routingLong"),
-				onClick: () => i.dialog.value = {
+				onClick: () => a.dialog.value = {
 					what: "routing",
 					session: e,
-					name: r
+					name: i
 				},
 				children: z("act.routing")
 			}),
-			t !== "after" && x(k, {
+			t !== "after" && f(n, {
 				small: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => a.dialog.value = {
 					what: "hand",
 					session: e,
-					name: r
+					name: i
 				},
 				children: z("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && x(k, {
+			t !== "after" && r !== a.me && (s || o.isPossible) && f(n, {
 				small: !0,
-				disabled: o,
-				onClick: () => void a.go(e, n),
-				children: z(o ? "act.taking" : "act.take")
+				disabled: s,
+				onClick: () => void o.go(e, r),
+				children: z(s ? "act.taking" : "act.take")
 			})
 		]
 	});
@@ -613,61 +613,61 @@ function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 // src/watch/board/Queues.tsx
 function ci({ queues: e, trend: t }) {
 	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
-	return x("section", {
+	return f("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [x("h2", {
+		children: [f("h2", {
 			id: "queues",
 			children: [
 				z("queues.title"),
 				" ",
-				x("span", { children: z("queues.order") })
+				f("span", { children: z("queues.order") })
 			]
-		}), e.length === 0 ? x("p", {
+		}), e.length === 0 ? f("p", {
 			class: "none",
 			children: z("queues.none")
-		}) : x("table", {
+		}) : f("table", {
 			class: "queues",
 			...r,
-			children: [x("thead", { children: x("tr", { children: [
-				x("th", {
+			children: [f("thead", { children: f("tr", { children: [
+				f("th", {
 					scope: "col",
-					children: x("span", {
+					children: f("span", {
 						class: "unseen",
 						children: z("queues.name")
 					})
 				}),
-				x("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.line")
 				}),
-				x("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.longest")
 				}),
-				x("th", {
+				f("th", {
 					scope: "col",
 					class: "n estimate",
 					children: z("queues.estimate")
 				}),
-				x("th", {
+				f("th", {
 					scope: "col",
 					class: "hour",
 					children: z("queues.hour")
 				}),
-				x("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.room")
 				}),
-				x("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.staffed")
 				})
-			] }) }), x("tbody", { children: n.map(({ row: e }) => x(li, {
+			] }) }), f("tbody", { children: n.map(({ row: e }) => f(li, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
@@ -675,48 +675,48 @@ function ci({ queues: e, trend: t }) {
 	});
 }
 function li({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: o, staffed: s } = e, c = L(i), l = g(n), u = T.value.queue === n;
-	return x("tr", {
-		class: c.heat,
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), l = x(n), u = O.value.queue === n;
+	return f("tr", {
+		class: s.heat,
 		children: [
-			x("th", {
+			f("th", {
 				scope: "row",
-				children: [x("span", {
-					class: `tide ${c.heat}`,
-					style: { "--t": c.part }
-				}), x("button", {
+				children: [f("span", {
+					class: `tide ${s.heat}`,
+					style: { "--t": s.part }
+				}), f("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
 					title: z("queues.show", { queue: l }),
 					"aria-pressed": u,
-					onClick: () => M({ queue: u ? "" : n }),
+					onClick: () => N({ queue: u ? "" : n }),
 					children: l
 				})]
 			}),
-			x("td", {
+			f("td", {
 				class: "n",
 				children: r
 			}),
-			x("td", {
+			f("td", {
 				class: "n time",
-				children: i ? w(c.seconds) : "–"
+				children: i ? j(s.seconds) : "–"
 			}),
-			x("td", {
+			f("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? w(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? j(e.wait_s) : "–"
 			}),
-			x("td", {
+			f("td", {
 				class: "hour",
-				children: x(di, { counts: an(t, n, a.value) })
+				children: f(di, { counts: an(t, n, c.value) })
 			}),
-			x("td", {
-				class: `n ${r > 0 && o === 0 ? "bad" : ""}`,
-				children: o
+			f("td", {
+				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
+				children: a
 			}),
-			x("td", {
+			f("td", {
 				class: "n",
-				children: s
+				children: o
 			})
 		]
 	});
@@ -724,57 +724,57 @@ function li({ row: e, trend: t }) {
 var q = 110, ui = 20;
 function di({ counts: e }) {
 	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return x("svg", {
+	return f("svg", {
 		class: "spark",
 		viewBox: `0 0 ${q} ${ui}`,
 		role: "img",
 		"aria-label": z("queues.hourIs", { most: t }),
-		children: x("path", { d: i })
+		children: f("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ea({ chat: e, socket: t, name: n }) {
-	let r = e.summary.value.mode === "open", i = b("all"), a = r ? i.value : "staff", o = y(n);
-	return x(tn, {
-		class: a === "staff" ? "whispers" : "",
-		draft: e.draft(a),
-		label: a === "staff" ? z("write.coach", { name: o }) : P("write.label"),
-		hint: a === "staff" ? z("write.coach", { name: o }) : P("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: a }),
+function ea({ chat: e, socket: t, name: r }) {
+	let i = e.summary.value.mode === "open", a = d("all"), s = i ? a.value : "staff", c = o(r);
+	return f(tn, {
+		class: s === "staff" ? "whispers" : "",
+		draft: e.draft(s),
+		label: s === "staff" ? z("write.coach", { name: c }) : E("write.label"),
+		hint: s === "staff" ? z("write.coach", { name: c }) : E("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: s }),
 		onTyping: (n) => {
-			a === "all" && t.send({
+			s === "all" && t.send({
 				op: "typing",
 				session: e.session,
 				on: n
 			});
 		},
-		before: r && x("fieldset", {
+		before: i && f("fieldset", {
 			class: "switch",
-			children: [x("legend", {
+			children: [f("legend", {
 				class: "unseen",
 				children: z("write.to")
-			}), ["all", "staff"].map((t) => x("label", { children: [
-				x("input", {
+			}), ["all", "staff"].map((t) => f("label", { children: [
+				f("input", {
 					type: "radio",
 					name: `to-${e.session}`,
-					checked: a === t,
-					onChange: () => i.value = t
+					checked: s === t,
+					onChange: () => a.value = t
 				}),
-				t === "staff" && x(ie, { size: "small" }),
-				x("span", {
+				t === "staff" && f(se, { size: "small" }),
+				f("span", {
 					class: "cut",
-					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: o })
+					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: c })
 				})
 			] }, t))]
 		}),
-		after: x(k, {
+		after: f(n, {
 			type: "submit",
 			primary: !0,
-			iconLabel: P("write.send"),
+			iconLabel: E("write.send"),
 			icon: rt,
 			class: "send"
 		})
-	}, a);
+	}, s);
 }
 // src/watch/monitored/ChatCard.tsx
 var ta = [
@@ -786,50 +786,50 @@ var ta = [
 	leave: "seat.part"
 };
 function ra({ chat: e, supervisor: t }) {
-	let { model: n } = e, r = e.summary.value, i = r.nick || z("people.customer"), a = L(r.waitingSince), o = n.events.value.length === 0, c = r.queue ? g(r.queue) : r.service && d(r.service), l = r.agent === t.me;
-	return x("article", {
+	let { model: r } = e, i = e.summary.value, s = i.nick || z("people.customer"), c = L(i.waitingSince), l = r.events.value.length === 0, d = i.queue ? x(i.queue) : i.service && _(i.service), p = i.agent === t.me;
+	return f("article", {
 		class: "seat",
-		"aria-label": z("seat.title", { name: y(i) }),
+		"aria-label": z("seat.title", { name: o(s) }),
 		children: [
-			x("header", {
-				class: `tide ${a.heat}`,
-				style: { "--t": a.part },
+			f("header", {
+				class: `tide ${c.heat}`,
+				style: { "--t": c.part },
 				children: [
-					x("h3", {
+					f("h3", {
 						class: "cut",
 						dir: "auto",
-						children: o ? z("seat.loads") : i
+						children: l ? z("seat.loads") : s
 					}),
-					x(V, { channel: r.channel }),
-					x("span", {
+					f(V, { channel: i.channel }),
+					f("span", {
 						class: "soft cut grow small-text",
-						children: [c, r.agent && z("people.with", { agent: y(s(r.agent)) })].filter(Boolean).join(" · ")
+						children: [d, i.agent && z("people.with", { agent: o(u(i.agent)) })].filter(Boolean).join(" · ")
 					}),
-					r.waitingSince && x("span", {
+					i.waitingSince && f("span", {
 						class: "time",
-						title: z("seat.waits", { time: w(a.seconds) }),
-						children: w(a.seconds)
+						title: z("seat.waits", { time: j(c.seconds) }),
+						children: j(c.seconds)
 					}),
-					!r.isClosed && !o && x(aa, {
+					!i.isClosed && !l && f(aa, {
 						chat: e,
-						name: i,
+						name: s,
 						supervisor: t
 					}),
-					x(k, {
+					f(n, {
 						bare: !0,
 						small: !0,
 						iconLabel: z("seat.leave"),
-						icon: S,
+						icon: w,
 						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			x(nr, {
-				model: n,
-				canWrite: r.mode === "open" && !r.isClosed,
-				children: [x(dt, { model: n }), x(ut, {
-					model: n,
-					explain: v,
+			f(nr, {
+				model: r,
+				canWrite: i.mode === "open" && !i.isClosed,
+				children: [f(dt, { model: r }), f(ut, {
+					model: r,
+					explain: a,
 					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
 					onEdit: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
@@ -838,38 +838,38 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			r.isClosed ? x("p", {
+			i.isClosed ? f("p", {
 				class: "under",
 				children: z("seat.over")
-			}) : x("footer", { children: [l ? x("p", {
+			}) : f("footer", { children: [p ? f("p", {
 				class: "under",
 				children: [
 					z("seat.yours"),
 					" ",
-					x("a", {
-						...N("watch", ""),
+					f("a", {
+						...F("watch", ""),
 						children: z("seat.desk")
 					})
 				]
-			}) : x(ia, {
+			}) : f(ia, {
 				chat: e,
 				supervisor: t
-			}), (r.mode === "coach" || r.mode === "open") && x(ea, {
+			}), (i.mode === "coach" || i.mode === "open") && f(ea, {
 				chat: e,
 				socket: t.socket,
-				name: i
+				name: s
 			})] })
 		]
 	});
 }
 function ia({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
-	return x("fieldset", {
+	return f("fieldset", {
 		class: "switch",
-		children: [x("legend", {
+		children: [f("legend", {
 			class: "unseen",
 			children: z("seat.part")
-		}), ta.map((r) => x("label", { children: [x("input", {
+		}), ta.map((r) => f("label", { children: [f("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
@@ -877,42 +877,42 @@ function ia({ chat: e, supervisor: t }) {
 		}), z(`seat.${r}`)] }, r))]
 	});
 }
-function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
-	let { take: i } = r, a = i.wanted.value.has(e);
-	return x(C, {
+function aa({ chat: { session: e, summary: t }, name: r, supervisor: i }) {
+	let { take: a } = i, o = a.wanted.value.has(e);
+	return f(D, {
 		label: z("seat.more"),
-		icon: E,
+		icon: T,
 		children: [
-			x(k, {
+			f(n, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "hand",
 					session: e,
-					name: n
+					name: r
 				},
 				children: z("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && x(k, {
+			t.value.agent !== i.me && (o || a.isPossible) && f(n, {
 				bare: !0,
-				disabled: a,
-				onClick: () => void i.go(e, t.value.agent || null),
-				children: z(a ? "act.taking" : "act.take")
+				disabled: o,
+				onClick: () => void a.go(e, t.value.agent || null),
+				children: z(o ? "act.taking" : "act.take")
 			}),
-			x(k, {
+			f(n, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "routing",
 					session: e,
-					name: n
+					name: r
 				},
 				children: z("act.routingLong")
 			}),
-			x(k, {
+			f(n, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "close",
 					session: e,
-					name: n
+					name: r
 				},
 				children: z("act.close")
 			})
@@ -921,36 +921,36 @@ function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 }
 // src/watch/monitored/ChatGrid.tsx
 function oa({ supervisor: e }) {
-	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return x("section", {
+	let t = e.chats.value, r = t.filter(({ summary: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
+	return f("section", {
 		class: "seats",
 		"aria-label": z("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && x("header", { children: [
-			e.followed.value.map((t) => x("span", {
+		children: [(e.followed.value.length > 0 || r > 0) && f("header", { children: [
+			e.followed.value.map((t) => f("span", {
 				class: "chip",
-				children: [z("seats.of", { name: y(s(t)) }), x("button", {
+				children: [z("seats.of", { name: o(u(t)) }), f("button", {
 					type: "button",
 					class: "link",
-					"aria-label": z("agents.unfollow", { name: s(t) }),
+					"aria-label": z("agents.unfollow", { name: u(t) }),
 					onClick: () => e.unfollow(t),
 					children: z("seats.stop")
 				})]
 			}, t)),
-			x("span", { class: "grow" }),
-			n > 0 && x(k, {
+			f("span", { class: "grow" }),
+			r > 0 && f(n, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
-				children: z("seats.clear", { count: n })
+				children: z("seats.clear", { count: r })
 			})
-		] }), x("div", {
+		] }), f("div", {
 			class: "grid",
-			children: [t.map((t) => x(ra, {
+			children: [t.map((t) => f(ra, {
 				chat: t,
 				supervisor: e
-			}, t.session)), r.map((e) => x("p", {
+			}, t.session)), i.map((e) => f("p", {
 				class: "seat none",
-				children: z("seats.quiet", { name: y(s(e)) })
+				children: z("seats.quiet", { name: o(u(e)) })
 			}, e))]
 		})]
 	});
@@ -1040,13 +1040,13 @@ function ca(e, t, n) {
 }
 // src/watch/monitored/chat.ts
 var Y = class {
-	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		_(this, "session", void 0), _(this, "model", void 0), _(this, "summary", void 0), _(this, "followed", void 0), _(this, "store", void 0), _(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
-			serverResumes: i !== "",
+	constructor(e, { socket: n, store: i, me: a, followed: o = "" }) {
+		t(this, "session", void 0), t(this, "model", void 0), t(this, "summary", void 0), t(this, "followed", void 0), t(this, "store", void 0), t(this, "next", J), this.session = e, this.store = i, this.followed = o, this.model = n.open(e, {
+			serverResumes: o !== "",
 			onEvent: (e) => {
-				this.next = ca(this.next, e, r);
+				this.next = ca(this.next, e, a);
 			}
-		}), this.summary = A(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = r(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
 		return st(this.store, `session.${this.session}.draft.${e}`);
@@ -1068,22 +1068,22 @@ var Y = class {
 	}
 }, la = 3e4, ua = class {
 	constructor(e) {
-		_(this, "own", D(null)), _(this, "wanted", D(new Set())), _(this, "supervisor", void 0), _(this, "before", null), this.supervisor = e;
+		t(this, "own", v(null)), t(this, "wanted", v(new Set())), t(this, "supervisor", void 0), t(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (O() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (y() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
 		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: j(),
+				id: P(),
 				...t ? { from: t } : {}
 			};
-			await f("POST /v1/sessions/{session}/pull", {
+			await M("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
@@ -1093,10 +1093,10 @@ var Y = class {
 		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: j(),
+					id: P(),
 					agent: this.supervisor.me
 				};
-				await f("POST /v1/sessions/{session}/transfer", {
+				await M("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
@@ -1107,7 +1107,7 @@ var Y = class {
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !O() && this.answer(t);
+		e && (this.own.value = e), t && !y() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,12 +1115,12 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: j(),
+				id: P(),
 				session: t
 			}
 		};
-		if (!n) return void f("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(z("take.done"), () => f("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void M("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(z("take.done"), () => M("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
@@ -1134,30 +1134,30 @@ var Y = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await f("POST /v1/agents/me/state", { body: {
-			id: j(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await M("POST /v1/agents/me/state", { body: {
+			id: P(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await f("POST /v1/agents/me/state", { body: {
-			id: j(),
+		this.before = null, e && await M("POST /v1/agents/me/state", { body: {
+			id: P(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, X = 200, Z = new se("sessionStorage", "holdfast.watch."), da = class {
+}, X = 200, Z = new oe("sessionStorage", "holdfast.watch."), da = class {
 	constructor(e) {
-		_(this, "socket", void 0), _(this, "board", D(null)), _(this, "chats", D([])), _(this, "followed", D(Z.get("followed") ?? [])), _(this, "feedback", D(null)), _(this, "dialog", D(null)), _(this, "trends", new ln(Z)), _(this, "take", void 0), _(this, "me", void 0), _(this, "isUnsupported", D(!1)), _(this, "stopTrends", () => {}), _(this, "boardRequestId", ""), _(this, "followRequests", new Map()), this.me = e.agent, this.socket = new ce(e, {
+		t(this, "socket", void 0), t(this, "board", v(null)), t(this, "chats", v([])), t(this, "followed", v(Z.get("followed") ?? [])), t(this, "feedback", v(null)), t(this, "dialog", v(null)), t(this, "trends", new ln(Z)), t(this, "take", void 0), t(this, "me", void 0), t(this, "isUnsupported", v(!1)), t(this, "stopTrends", () => {}), t(this, "boardRequestId", ""), t(this, "followRequests", new Map()), this.me = e.agent, this.socket = new le(e, {
 			store: Z,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
 		}), this.take = new ua(this);
 	}
 	start() {
-		let e = A(() => Math.floor(a.value / 6e4));
-		this.stopTrends = t(() => {
+		let e = r(() => Math.floor(c.value / 6e4));
+		this.stopTrends = k(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.monitor(e);
@@ -1168,14 +1168,14 @@ var Y = class {
 	}
 	monitor(e) {
 		if (this.chats.value.some((t) => t.session === e)) return;
-		let n = new Y(e, {
+		let t = new Y(e, {
 			socket: this.socket,
 			store: Z,
 			me: this.me
 		});
-		this.setChats([...this.chats.value, n]);
-		let r = t(() => {
-			n.model.events.value.length && setTimeout(() => this.enter(n, r), X);
+		this.setChats([...this.chats.value, t]);
+		let n = k(() => {
+			t.model.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1190,10 +1190,10 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: j(),
+			id: P(),
 			then: "keep"
 		};
-		f("POST /v1/sessions/{session}/leave", {
+		M("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = j();
+		let t = P();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: j(),
+			id: P(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var Y = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(z("done.handed", { name: y(n) }), async () => {
+		await this.report(z("done.handed", { name: o(n) }), async () => {
 			let n = { session: e };
-			r && await f("POST /v1/sessions/{session}/notes", {
+			r && await M("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: j(),
+					id: P(),
 					text: r
 				}
-			}), await f("POST /v1/sessions/{session}/transfer", {
+			}), await M("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: j(),
+					id: P(),
 					...t
 				}
 			});
@@ -1241,19 +1241,19 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: j() }
+			body: { id: P() }
 		};
-		await this.report(z("done.closed"), () => f("POST /v1/sessions/{session}/close", t));
+		await this.report(z("done.closed"), () => M("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: j(),
+				id: P(),
 				state: n
 			}
 		};
-		await this.report(z(`done.${n}`, { name: t }), () => f("POST /v1/agents/{agent}/state", r));
+		await this.report(z(`done.${n}`, { name: t }), () => M("POST /v1/agents/{agent}/state", r));
 	}
 	async report(e, t) {
 		try {
@@ -1262,15 +1262,15 @@ var Y = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof ae)) throw e;
+			if (!(e instanceof ce)) throw e;
 			this.feedback.value = {
-				text: v(e.details),
+				text: a(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		h(), this.boardRequestId = j(), this.socket.send({
+		b(), this.boardRequestId = P(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1289,13 +1289,13 @@ var Y = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: v(e),
+			text: a(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(n.value?.queues.map(({ queue: e }) => e));
-		n.value && e.some(({ queue: e }) => !t.has(e)) && h();
+		let t = new Set(A.value?.queues.map(({ queue: e }) => e));
+		A.value && e.some(({ queue: e }) => !t.has(e)) && b();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1316,97 +1316,97 @@ var Y = class {
 		this.followed.value = e, Z.set("followed", e);
 	}
 };
-function eo({ who: e }) {
-	let t = m(() => new da(e), []);
-	F(() => (t.start(), () => t.stop()), []);
-	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return x(le, {
+function eo({ who: t }) {
+	let n = ee(() => new da(t), []);
+	i(() => (n.start(), () => n.stop()), []);
+	let r = n.board.value, a = n.chats.value.length > 0 || n.followed.value.length > 0;
+	return f(de, {
 		page: "watch",
-		socket: t.socket,
-		status: x(io, { supervisor: t }),
-		children: [x("main", {
-			class: `page ${r ? "watching" : ""}`,
+		socket: n.socket,
+		status: f(io, { supervisor: n }),
+		children: [f("main", {
+			class: `page ${a ? "watching" : ""}`,
 			children: [
-				x("header", { children: [
-					x("h1", { children: z("title") }),
-					x(no, {}),
-					x(Q, {}),
-					x("span", { class: "grow" }),
-					x("a", {
+				f("header", { children: [
+					f("h1", { children: z("title") }),
+					f(no, {}),
+					f(Q, {}),
+					f("span", { class: "grow" }),
+					f("a", {
 						class: "button bare low",
 						href: function() {
-							let e = T.value.unit;
-							return `${et("watch/wall")}?${new URLSearchParams({
+							let e = O.value.unit;
+							return `${tt("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [x(ee, {}), z("wall.open")]
+						children: [f(e, {}), z("wall.open")]
 					})
 				] }),
-				x(ro, { supervisor: t }),
-				re.value ? n ? x(to, {
-					supervisor: t,
-					board: n
-				}) : x(ao, { isOld: t.isUnsupported.value }) : x(oo, {})
+				f(ro, { supervisor: n }),
+				p.value ? r ? f(to, {
+					supervisor: n,
+					board: r
+				}) : f(ao, { isOld: n.isUnsupported.value }) : f(oo, {})
 			]
-		}), x(sr, { supervisor: t })]
+		}), f(sr, { supervisor: n })]
 	});
 }
 function to({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, i = dn(t, T.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return x(r, { children: [
-		t.partial && x("p", {
+	let n = e.trends.trend.value, r = dn(t, O.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return f(C, { children: [
+		t.partial && f("p", {
 			class: "notice",
 			role: "status",
 			children: z("board.partial")
 		}),
-		x(ei, { board: t }),
-		x(sn, {
-			board: i,
+		f(ei, { board: t }),
+		f(sn, {
+			board: r,
 			trend: n
 		}),
-		x("div", {
+		f("div", {
 			class: "split",
-			children: [x("div", {
+			children: [f("div", {
 				class: "stack",
 				children: [
-					x(ci, {
-						queues: i.queues,
+					f(ci, {
+						queues: r.queues,
 						trend: n
 					}),
-					x(ri, {
+					f(ri, {
 						supervisor: e,
 						board: t
 					}),
-					a && x(U, {
-						agents: i.agents,
+					i && f(U, {
+						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), a ? x(oa, { supervisor: e }) : x(U, {
-				agents: i.agents,
+			}), i ? f(oa, { supervisor: e }) : f(U, {
+				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
 function no() {
-	let e = n.value?.units ?? [];
+	let e = A.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = z("filter.unit");
-	return x("select", {
+	return f("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: T.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => M({ unit: e.value }),
-		children: [x("option", {
+		value: O.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => N({ unit: e.value }),
+		children: [f("option", {
 			value: "",
 			children: z("filter.units")
-		}), e.map(({ unit: e, title: t }) => x("option", {
+		}), e.map(({ unit: e, title: t }) => f("option", {
 			value: e,
 			children: t || e
 		}, e))]
@@ -1414,65 +1414,65 @@ function no() {
 }
 function Q() {
 	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
-	return x("select", {
+	return f("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			un(Number(e.value)), M({ limit: "" });
+			un(Number(e.value)), N({ limit: "" });
 		},
-		children: t.map((e) => x("option", {
+		children: t.map((e) => f("option", {
 			value: e,
-			children: z("filter.limitIs", { time: w(e) })
+			children: z("filter.limitIs", { time: j(e) })
 		}, e))
 	});
 }
 function ro({ supervisor: e }) {
-	let t = e.feedback.value, n = b(0);
-	return o(() => {
-		e.feedback.value && (n.value = a.peek());
-	}), o(() => {
-		a.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), x("div", {
+	let t = e.feedback.value, r = d(0);
+	return l(() => {
+		e.feedback.value && (r.value = c.peek());
+	}), l(() => {
+		c.value - r.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), f("div", {
 		role: t?.isError ? "alert" : "status",
 		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && x(r, { children: [x("span", {
+		children: t && f(C, { children: [f("span", {
 			class: "grow",
 			children: t.text
-		}), x(k, {
+		}), f(n, {
 			bare: !0,
 			small: !0,
 			iconLabel: z("news.away"),
-			icon: S,
+			icon: w,
 			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
 function io({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return x("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
+	return f("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
 }
-var ao = ({ isOld: e }) => x("p", {
+var ao = ({ isOld: e }) => f("p", {
 	class: "empty",
 	role: "status",
 	children: z(e ? "board.old" : "board.waits")
-}), oo = () => x("div", {
+}), oo = () => f("div", {
 	class: "empty",
 	children: [
-		x("h2", { children: z("need.supervisor") }),
-		x("p", { children: z("need.how") }),
-		x("a", {
-			...N("watch", ""),
+		f("h2", { children: z("need.supervisor") }),
+		f("p", { children: z("need.how") }),
+		f("a", {
+			...F("watch", ""),
 			children: z("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await it(navigator.languages, nt), $ && ne(x(
+await re(navigator.languages, ot), $ && m(f(
 	// src/watch/Watch.tsx
 	function() {
-		let e = l.value;
-		return e ? x(eo, { who: e }, e.agent) : x(tt, {});
+		let e = g.value;
+		return e ? f(eo, { who: e }, e.agent) : f(it, {});
 	},
 	{}
 ), $);
