@@ -2,5 +2,8 @@
 
 mod access;
 mod access_export;
+mod audit;
+mod integrations;
+mod passwords;
 mod redaction;
 mod support;

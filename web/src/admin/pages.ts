@@ -13,7 +13,7 @@ export interface LazyPage {
 export const PAGES: LazyPage[] = [
   // Import
 
-  // Audit
+  { name: "audit", title: "page.audit", load: () => import("./audit/AuditPage.tsx") },
 
   { name: "privacy", title: "page.privacy", load: () => import("./privacy/PrivacyPage.tsx") },
 ];

@@ -1,5 +1,6 @@
 /** What all staff pages have around them: the rail with the pages, and the status bar that says how current they are. */
 
+import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { clockTime } from "../i18n/index.ts";
@@ -18,6 +19,7 @@ import {
   SlidersIcon,
 } from "../ui/index.tsx";
 import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
+import { PasswordDialog } from "./parts/Password.tsx";
 import type { StaffSocket } from "./socket.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
@@ -112,6 +114,7 @@ export function AsOf({ state }: { state?: ConnectionState }) {
 /** The reader, and the way out. */
 function Self() {
   const name = me.value?.nick ?? me.value?.agent ?? "";
+  const isChangingPassword = useSignal(false);
   return (
     <div class="self">
       <button type="button" popovertarget="self" aria-label={tStaff("self.menu", { name })} title={name}>
@@ -121,10 +124,14 @@ function Self() {
         <p>
           <b dir="auto">{name}</b>
         </p>
+        <Button small popovertarget="self" onClick={() => (isChangingPassword.value = true)}>
+          {tStaff("password.change")}
+        </Button>
         <Button small onClick={() => void signOut()}>
           {tStaff("self.signOut")}
         </Button>
       </div>
+      {isChangingPassword.value && <PasswordDialog onClose={() => (isChangingPassword.value = false)} />}
     </div>
   );
 }

@@ -7,7 +7,8 @@ import { staffErrorText } from "../i18n/staff/errors.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { Problem, withRetry } from "../transport/index.ts";
 import { Button, Field, LogoIcon } from "../ui/index.tsx";
-import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn } from "./me.ts";
+import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn, temporarySignIn } from "./me.ts";
+import { TemporaryPasswordForm } from "./parts/Password.tsx";
 import { begin, type Failure, fetchMethods, finish, isReturning, takeFailure } from "./sso/flow.ts";
 import { tSso } from "./sso/i18n.ts";
 
@@ -22,12 +23,13 @@ interface Trouble {
 const describe = (failure: Failure | null): Trouble | null => failure && { text: tSso(failure.reason), detail: failure.detail };
 
 export function SignIn() {
+  const temporary = temporarySignIn.value;
   return (
     <main class="sign-in">
       <div class="methods">
         <LogoIcon class="mark" />
-        <h1>{tStaff("signIn.title")}</h1>
-        <Step />
+        <h1>{tStaff(temporary ? "password.choose" : "signIn.title")}</h1>
+        {temporary ? <TemporaryPasswordForm signIn={temporary} /> : <Step />}
       </div>
     </main>
   );

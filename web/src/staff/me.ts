@@ -31,8 +31,32 @@ export function device(): string {
   return name;
 }
 
+export interface TemporarySignIn {
+  agent: string;
+  token: string;
+  password: string;
+}
+
+/** A sign-in whose token permits only the change of its password. It is never stored. */
+export const temporarySignIn = signal<TemporarySignIn | null>(null);
+
 export async function signIn(agent: string, password: string): Promise<void> {
-  remember(await callStaff("POST /v1/sign-in", { body: { agent, password, device: device() } }));
+  const signedIn = await callStaff("POST /v1/sign-in", { body: { agent, password, device: device() } });
+  if (signedIn.must_change_password) temporarySignIn.value = { agent: signedIn.agent, token: signedIn.token, password };
+  else remember(signedIn);
+}
+
+/** A password change ends the old token, and may close the socket before the response brings the new one. */
+export const passwordChanges = { done: 0, pending: null as Promise<unknown> | null };
+
+export async function changePassword(token: string, current: string, next: string): Promise<void> {
+  const change = callStaff("POST /v1/agents/me/password", { token, body: { current, new: next } }).then((signedIn) => {
+    passwordChanges.done += 1;
+    remember(signedIn);
+    temporarySignIn.value = null;
+  });
+  passwordChanges.pending = change.catch(() => {}).then(() => (passwordChanges.pending = null));
+  await change;
 }
 
 /** Stores a sign-in for the next page that this tab loads. */

@@ -8,7 +8,7 @@ import type { ErrorCode, Frame, StaffClientFrame } from "../api/index.ts";
 import type { ConversationModel, ModelOptions } from "../conversation/model.ts";
 import { StaffConversationModel } from "../conversation/staffModel.ts";
 import { type ConnectionState, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
-import { callStaff, type Me, me, remember, signedOut } from "./me.ts";
+import { callStaff, type Me, me, passwordChanges, remember, signedOut } from "./me.ts";
 
 export interface StaffSocketOptions {
   /** Holds the outboxes of the conversations. */
@@ -31,8 +31,10 @@ export class StaffSocket {
   /** The open conversations, by session. */
   readonly models = signal<ReadonlyMap<string, ConversationModel>>(new Map());
   private readonly options: StaffSocketOptions;
-  private readonly socket: ReconnectingSocket;
+  private readonly who: Me;
+  private socket: ReconnectingSocket;
   private renewTimer: ReturnType<typeof setTimeout> | undefined;
+  private passwordChangesAtConnect = 0;
   /** Conversations that the server streams unrequested on every connection. */
   private readonly resumedByServer = new Set<string>();
   /** Conversations that the server is streaming but that are not open here. */
@@ -40,9 +42,17 @@ export class StaffSocket {
 
   constructor(who: Me, options: StaffSocketOptions) {
     this.options = options;
-    this.socket = new ReconnectingSocket({
+    this.who = who;
+    this.socket = this.createSocket();
+  }
+
+  private createSocket(): ReconnectingSocket {
+    return new ReconnectingSocket({
       path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-      token: () => me.value?.token ?? who.token,
+      token: () => {
+        this.passwordChangesAtConnect = passwordChanges.done;
+        return me.value?.token ?? this.who.token;
+      },
       onFrame: (frame) => this.receive(frame),
       onConnect: () => this.onConnect(),
       onDisconnect: () => {
@@ -178,8 +188,16 @@ export class StaffSocket {
   }
 
   private end(why?: ErrorCode): void {
-    this.stop();
-    signedOut(why);
+    if (passwordChanges.pending) {
+      void passwordChanges.pending.then(() => this.state.peek() !== "ended" && this.end(why));
+    } else if (passwordChanges.done !== this.passwordChangesAtConnect) {
+      this.socket.stop();
+      this.socket = this.createSocket();
+      this.start();
+    } else {
+      this.stop();
+      signedOut(why);
+    }
   }
 
   /** If the server issues no new token, the old one simply expires. */

@@ -144,6 +144,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("single sign-on", "sso/oidc-provider.mjs"),
             ("links, Markdown and history", "messages.mjs"),
             ("the responses page", "center/responses.mjs"),
+            ("the audit log and passwords", "center/admin/audit.mjs"),
             ("embedded pages", "center/embedding.mjs"),
             ("notifications and resume links", "center/notify.mjs"),
             ("routing reasons and takeover", "center/supervisor.mjs"),

@@ -24,34 +24,34 @@ use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
-const SECRET: &str = "whsec_bmV2ZXIgdXNlIHRoaXMgb25lLCBtYWtlIGFub3RoZXI=";
+pub const SECRET: &str = "whsec_bmV2ZXIgdXNlIHRoaXMgb25lLCBtYWtlIGFub3RoZXI=";
 
 /// A request that a mock received.
 #[derive(Clone)]
-struct Received {
-    uri: String,
+pub struct Received {
+    pub uri: String,
     headers: HeaderMap,
     body: String,
 }
 
 impl Received {
-    fn json(&self) -> Value {
+    pub fn json(&self) -> Value {
         serde_json::from_str(&self.body).expect("a JSON body")
     }
 
-    fn header(&self, name: &str) -> &str {
+    pub fn header(&self, name: &str) -> &str {
         self.headers.get(name).map_or("", |value| value.to_str().expect("ASCII"))
     }
 }
 
 /// An HTTP server that records its requests.
-struct Mock {
-    url: String,
+pub struct Mock {
+    pub url: String,
     received: Arc<Mutex<Vec<Received>>>,
 }
 
 impl Mock {
-    async fn start(respond: impl Fn(&Received) -> Response + Clone + Send + Sync + 'static) -> Self {
+    pub async fn start(respond: impl Fn(&Received) -> Response + Clone + Send + Sync + 'static) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let received = Arc::new(Mutex::new(Vec::new()));
@@ -68,7 +68,7 @@ impl Mock {
     }
 
     /// The requests whose path starts with `prefix`.
-    fn requests(&self, prefix: &str) -> Vec<Received> {
+    pub fn requests(&self, prefix: &str) -> Vec<Received> {
         self.received.lock().iter().filter(|request| request.uri.starts_with(prefix)).cloned().collect()
     }
 
@@ -78,12 +78,12 @@ impl Mock {
     }
 }
 
-fn reply(status: u16, body: &Value) -> Response {
+pub fn reply(status: u16, body: &Value) -> Response {
     (StatusCode::from_u16(status).expect("a status"), body.to_string()).into_response()
 }
 
 /// A service whose flow runs `steps`, says the last one's result, and queues the customer.
-fn service(name: &str, steps: &[&str]) -> String {
+pub fn service(name: &str, steps: &[&str]) -> String {
     let ending = ["say = \"result: {{ result }}\"", "queue = \"support\""];
     let table = |(index, step): (usize, &&str)| {
         format!("[[flow.{name}]]\nstep = \"s{index}\"\n{}\n", step.replace("; ", "\n"))

@@ -32,8 +32,4 @@ export function usePolling<T>(resource: Resource<T>, isActive: boolean): void {
   }, [resource, isActive, resource.data.value]);
 }
 
-export function saveFile(content: Blob | string, name: string): void {
-  const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
-  Object.assign(document.createElement("a"), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
+export { saveFile } from "../parts/saveFile.ts";

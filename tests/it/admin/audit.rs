@@ -1,0 +1,202 @@
+//! What the audit log records, and how it is read.
+
+use serde_json::{Value, json};
+
+use super::support::{admin, audit_entries, start};
+use crate::support::http::{Answer, ask};
+use crate::support::node::Plan;
+use crate::support::provider::{CLIENT, Provider, REDIRECT};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+/// Part of everything that must never be stored.
+const CANARY: &str = "zebracanary";
+
+async fn sign_in(node: &Node, body: &Value) -> Answer {
+    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(body).send().await
+}
+
+/// `ACTOR ACTION OUTCOME` of each match, oldest first.
+async fn summary(node: &Node, query: &str) -> Vec<String> {
+    let line = |entry: &Value| {
+        ["actor", "action", "outcome"].map(|key| entry[key].as_str().expect("text")).join(" ")
+    };
+    audit_entries(node, query).await.iter().rev().map(line).collect()
+}
+
+async fn csv(node: &Node, query: &str) -> String {
+    let response = admin(node, "GET", &format!("/v1/admin/audit?format=csv&{query}")).send().await;
+    assert_eq!((response.status, response.kind.as_str()), (200, "text/csv; charset=utf-8"));
+    response.text
+}
+
+#[tokio::test]
+async fn actions_are_recorded_without_what_users_typed() {
+    let provider = Provider::start().await;
+    let (url, (client, secret)) = (&provider.url, CLIENT);
+    let mut node =
+        start(&format!("[sign_in.sso]\nissuer = \"{url}\"\nclient = \"{client}\"\nsecret = \"{secret}\""))
+            .await;
+    sign_ins(&node, &provider).await;
+    reads_and_blocks(&node).await;
+    operations(&node).await;
+    pages_and_files(&node).await;
+
+    // A node that stops stores its queue.
+    Agent::sign_in(&node, "ben").await;
+    assert!(node.stop().await.success());
+    node.start_again().await;
+    assert_eq!(summary(&node, "actor=ben").await, ["agent:ben sign_in done"]);
+    assert!(!csv(&node, "").await.to_lowercase().contains(CANARY));
+}
+
+async fn sign_ins(node: &Node, provider: &Provider) {
+    assert_eq!(
+        sign_in(node, &json!({"agent": "Ann", "password": CANARY, "device": CANARY})).await.status,
+        401
+    );
+    assert_eq!(sign_in(node, &json!({"agent": CANARY, "password": "ann"})).await.status, 401);
+    let code = provider.signs_in("c1", ("verifier", "nonce"), &json!({"email": "ann", "sub": "1"}));
+    let sso = json!({"code": code, "verifier": "verifier", "nonce": "nonce", "redirect": REDIRECT, "device": "=1+1"});
+    let token = sign_in(node, &sso).await.good()["token"].as_str().expect("a token").to_owned();
+    Agent::with_token(node, &token)
+        .ask("POST", "/v1/sign-out")
+        .header("x-request-id", "r-1")
+        .send()
+        .await
+        .good();
+    let expected = [
+        "agent:ann sign_in rejected",
+        "anonymous sign_in rejected",
+        "agent:ann sign_in done",
+        "agent:ann sign_out done",
+    ];
+    assert_eq!(summary(node, "").await, expected);
+    let entries = audit_entries(node, "actor=ann").await;
+    assert_eq!((&entries[0]["request_id"], &entries[0]["address"]), (&json!("r-1"), &json!("127.0.0.1")));
+    assert_eq!((&entries[1]["detail"], &entries[2]["detail"]), (&json!("sso"), &json!("password")));
+}
+
+async fn reads_and_blocks(node: &Node) {
+    let contact = json!({"email": format!("{CANARY}@example.com")});
+    let body = json!({"service": "support", "nick": CANARY, "text": CANARY, "contact": contact});
+    let session = Customer::create_with(node, &body).await.session;
+    let (sue, ann) = (Agent::sign_in(node, "sue").await, Agent::sign_in(node, "ann").await);
+    let get = async |who: &Agent, path: String| who.ask("GET", &path).send().await;
+    until("the contact", || async {
+        let found = get(&sue, format!("/v1/contacts?q={CANARY}@example.com")).await;
+        found.text.contains(&session).then_some(())
+    })
+    .await;
+    get(&sue, format!("/v1/contacts/{session}")).await.good();
+    for _ in 0..2 {
+        get(&sue, format!("/v1/sessions/{session}/events")).await.good();
+    }
+    get(&sue, format!("/v1/records/{session}/transcript")).await.good();
+    assert_ne!(get(&ann, format!("/v1/records/{session}/transcript")).await.status, 200);
+    assert_eq!(get(&sue, format!("/v1/sessions/{session}/files/1")).await.status, 404);
+    sue.ask("PUT", &format!("/v1/sessions/{session}/block")).json(&json!({})).send().await.good();
+    let expected = [
+        "agent:sue contact_read done",
+        "agent:sue events_read done",
+        "agent:sue transcript_read done",
+        "agent:ann transcript_read rejected",
+        "agent:sue file_read rejected",
+        "agent:sue customer_block requested",
+        "agent:sue customer_block done",
+    ];
+    assert_eq!(summary(node, &format!("object={session}")).await, expected);
+
+    get(&sue, format!("/v1/records?q={CANARY}")).await;
+    get(&sue, format!("/v1/records?format=csv&contact.email={CANARY}@example.com")).await.good();
+    assert_eq!(summary(node, "action=record_search").await.len(), 1);
+    assert!(!summary(node, "action=contact_search").await.is_empty());
+    let exported = ["agent:sue record_export requested", "agent:sue record_export done"];
+    assert_eq!(summary(node, "action=record_export").await, exported);
+
+    let rejected = ask("GET", &format!("{}/v1/config", node.ops())).bearer(&ann.token).send().await;
+    assert_eq!(rejected.status, 403);
+    assert_eq!(audit_entries(node, "action=admin_request").await[0]["detail"], "GET /v1/config");
+}
+
+async fn operations(node: &Node) {
+    let active = node.admin("GET", "/v1/config").send().await;
+    let text = format!("{}\n[queue.more]\nunit = \"demo\"\n", active.text);
+    for status in [200, 412] {
+        let text = format!("{text}# {status}\n");
+        assert_eq!(
+            node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(text).send().await.status,
+            status
+        );
+    }
+    let responses = format!("[response.hello]\ntext = \"{CANARY}\"\n");
+    node.admin("PUT", "/v1/responses").header("if-match", "0").text(responses).send().await.good();
+    node.admin("DELETE", "/v1/drill").send().await.good();
+    let expected = [
+        "config_change requested",
+        "config_change done",
+        "config_change requested",
+        "config_change rejected",
+        "responses_change requested",
+        "responses_change done",
+        "drill done",
+    ];
+    assert_eq!(summary(node, "actor=key:tests").await, expected.map(|line| format!("key:tests {line}")));
+    assert_eq!(audit_entries(node, "action=config_change").await[2]["detail"], "version 2");
+}
+
+async fn pages_and_files(node: &Node) {
+    let all = audit_entries(node, "").await;
+    let (mut paged, mut cursor) = (Vec::new(), json!(""));
+    while let Some(from) = cursor.as_str() {
+        let page = admin(node, "GET", &format!("/v1/admin/audit?limit=4&cursor={from}")).send().await.good();
+        paged.extend(page["entries"].as_array().expect("entries").iter().cloned());
+        cursor = page["cursor"].clone();
+    }
+    assert_eq!(paged, all);
+    assert!(audit_entries(node, "to=2001-01-01").await.is_empty());
+
+    let file = csv(node, "actor=ann&action=sign_out&separator=semicolon").await;
+    assert!(
+        file.starts_with("at;actor;action;object;detail;outcome;count;address;node;request_id\n"),
+        "{file}"
+    );
+    assert!(file.lines().count() == 2 && file.contains(";agent:ann;sign_out;'=1+1;;done;1;"), "{file}");
+    assert_eq!(summary(node, "action=audit_export").await.len(), 2);
+    let first = admin(node, "GET", "/v1/admin/audit?format=csv&limit=1").headers().await;
+    assert!(first.contains_key("x-next-cursor"));
+
+    let invalid = [
+        "cursor=next",
+        "limit=0",
+        "limit=1001",
+        "from=yesterday",
+        "from=2026-02-02&to=2026-01-01",
+        "actors=ann",
+    ];
+    for query in invalid {
+        let response = admin(node, "GET", &format!("/v1/admin/audit?{query}")).send().await;
+        assert_eq!((response.status, response.code().as_str()), (400, "malformed_query"), "{query}");
+    }
+}
+
+#[tokio::test]
+async fn below_level_3_released_routes_work_and_the_log_starts_with_the_upgrade() {
+    let node = Plan::new().at_level_2().start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    sue.ask("GET", "/v1/records?format=csv").send().await.good();
+    let change = json!({"current": crate::support::agent::PASSWORD, "new": "another password"});
+    for request in
+        [sue.ask("GET", "/v1/admin/audit"), sue.ask("POST", "/v1/agents/me/password").json(&change)]
+    {
+        let response = request.send().await;
+        assert_eq!((response.status, response.code().as_str()), (409, "level_too_low"));
+    }
+    sue.ask("GET", "/v1/admin/integrations").send().await.good();
+
+    let active = node.admin("GET", "/v1/config").send().await;
+    let upgraded = format!("{}\n[privacy]\n", active.text);
+    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(upgraded).send().await.good();
+    let entries = summary(&node, "").await;
+    assert!(entries.len() == 1 && entries[0].ends_with(" config_change done"), "{entries:?}");
+}

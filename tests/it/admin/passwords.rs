@@ -1,0 +1,155 @@
+//! Own and temporary passwords, and signing an agent out everywhere.
+
+use holdfast::edge::auth::password::{TemporaryPassword, temporary};
+use serde_json::json;
+
+use super::support::{PASSWORD_HASH, account, admin, audit_entries, start};
+use crate::support::agent::PASSWORD;
+use crate::support::http::{Answer, ask};
+use crate::support::provider::{CLIENT, Provider, REDIRECT};
+use crate::support::{Agent, Node};
+
+const NEW: &str = "grüne Äpfel 7";
+
+async fn sign_in(node: &Node, (agent, device): (&str, &str), password: &str) -> Answer {
+    let body = json!({"agent": agent, "password": password, "device": device});
+    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
+}
+
+fn agent(node: &Node, signed_in: &Answer) -> Agent {
+    Agent::with_token(node, signed_in.good()["token"].as_str().expect("a token"))
+}
+
+async fn change(who: &Agent, current: &str, new: &str) -> Answer {
+    who.ask("POST", "/v1/agents/me/password").json(&json!({"current": current, "new": new})).send().await
+}
+
+async fn status(who: &Agent) -> u16 {
+    who.ask("GET", "/v1/agents/me").send().await.status
+}
+
+/// Applies the active configuration with one replacement.
+async fn apply(node: &Node, old: &str, new: &str) {
+    let active = node.admin("GET", "/v1/config").send().await;
+    assert!(active.text.contains(old));
+    let request = node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    request.text(active.text.replace(old, new)).send().await.good();
+}
+
+#[tokio::test]
+async fn an_own_password_ends_old_tokens_and_lasts_until_an_admin_configures_another() {
+    let mut node = start("").await;
+    let (desk, phone) =
+        (Agent::sign_in(&node, "ann").await, sign_in(&node, ("ann", "phone"), PASSWORD).await);
+    let (phone, ben) = (agent(&node, &phone), Agent::sign_in(&node, "ben").await);
+    let mut socket = phone.socket().await.expect("a socket");
+    let long = "x".repeat(5_000);
+    let invalid = [
+        ("wrong", NEW, 403, "current"),
+        (PASSWORD, "äöüäöüä", 422, "new"),
+        (PASSWORD, PASSWORD, 422, "new"),
+        (PASSWORD, &long, 413, "new"),
+    ];
+    for (current, new, status, field) in invalid {
+        let response = change(&desk, current, new).await;
+        assert_eq!((response.status, &response.json()["field"]), (status, &json!(field)));
+    }
+    assert_eq!(
+        admin(&node, "POST", "/v1/agents/me/password")
+            .json(&json!({"current": "a", "new": NEW}))
+            .send()
+            .await
+            .status,
+        403
+    );
+
+    let renewed = agent(&node, &change(&desk, PASSWORD, NEW).await);
+    assert_eq!(
+        [status(&renewed).await, status(&desk).await, status(&phone).await, status(&ben).await],
+        [200, 401, 401, 200]
+    );
+    assert_eq!(socket.end().await, 4001);
+    assert_eq!(sign_in(&node, ("ann", "test"), PASSWORD).await.status, 401);
+    let entries = audit_entries(&node, "action=password_change").await;
+    assert_eq!(
+        entries.iter().map(|entry| &entry["outcome"]).collect::<Vec<_>>(),
+        ["done", "requested", "rejected"]
+    );
+
+    // Neither an apply of the old hash nor a crash reverts it.
+    apply(&node, "nick = \"Ann\"", "nick = \"Anna\"").await;
+    node.kill();
+    node.start_again().await;
+    assert_eq!(status(&renewed).await, 200);
+    sign_in(&node, ("ann", "test"), "gru\u{308}ne A\u{308}pfel 7").await.good();
+
+    let reset = temporary(1);
+    apply(&node, PASSWORD_HASH, &reset.hash).await;
+    assert_eq!((status(&renewed).await, sign_in(&node, ("ann", "test"), NEW).await.status), (401, 401));
+    let ann = agent(&node, &sign_in(&node, ("ann", "test"), &reset.password).await);
+
+    assert_eq!(admin(&node, "POST", "/v1/admin/agents/nobody/sign-out").send().await.status, 404);
+    for name in ["ann", "ann", "sue"] {
+        assert_eq!(
+            admin(&node, "POST", &format!("/v1/admin/agents/{name}/sign-out")).send().await.status,
+            204
+        );
+    }
+    assert_eq!((status(&ann).await, status(&ben).await), (401, 200));
+    assert_eq!(status(&agent(&node, &sign_in(&node, ("ann", "test"), &reset.password).await)).await, 200);
+}
+
+#[tokio::test]
+async fn a_temporary_password_permits_only_its_change_and_single_sign_on_users_have_none() {
+    let (provider, TemporaryPassword { password, hash }) =
+        (Provider::start().await, temporary(u128::MAX / 7));
+    let (url, (client, secret)) = (&provider.url, CLIENT);
+    let node = start(&format!(
+        "{}temporary_password = true\n[sign_in.sso]\nissuer = \"{url}\"\nclient = \"{client}\"\nsecret = \"{secret}\"\n\
+         [sign_in.sso.group.staff]\nunits = [\"demo\"]\nroles = [\"agent\"]\n",
+        account("tim", "admin", "demo").replace(PASSWORD_HASH, &hash)
+    ))
+    .await;
+    let signed_in = sign_in(&node, ("tim", "test"), &password).await;
+    assert_eq!(signed_in.good()["must_change_password"], true);
+    let tim = agent(&node, &signed_in);
+    for (method, path) in
+        [("GET", "/v1/agents/me"), ("GET", "/v1/admin/audit"), ("POST", "/v1/agents/me/token")]
+    {
+        assert_eq!(tim.ask(method, path).send().await.code(), "password_change_required", "{path}");
+    }
+    assert!(tim.socket().await.is_none());
+    for path in ["/v1/config", "/v1/admin/audit"] {
+        let status = ask("GET", &format!("{}{path}", node.ops())).bearer(&tim.token).send().await.status;
+        assert!(matches!(status, 401 | 403), "{path}: {status}");
+    }
+
+    let changed = change(&tim, &password, NEW).await;
+    assert_eq!(changed.good().get("must_change_password"), None);
+    agent(&node, &changed).ask("GET", "/v1/admin/audit").send().await.good();
+    assert_eq!(sign_in(&node, ("tim", "test"), &password).await.status, 401);
+    assert_eq!(sign_in(&node, ("tim", "test"), NEW).await.good().get("must_change_password"), None);
+
+    let code = provider.signs_in(
+        "c1",
+        ("verifier", "nonce"),
+        &json!({"email": "lea@example.com", "groups": ["staff"]}),
+    );
+    let body = json!({"code": code, "verifier": "verifier", "nonce": "nonce", "redirect": REDIRECT});
+    let lea = agent(&node, &ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await);
+    assert_eq!(change(&lea, "anything", NEW).await.code(), "no_password");
+
+    // Guesses of the current password are limited like sign-ins.
+    let ben = Agent::sign_in(&node, "ben").await;
+    let guesses = futures_util::future::join_all((0..14).map(|_| change(&ben, "a guess", NEW))).await;
+    assert!(guesses.iter().any(|guess| guess.code() == "too_many_attempts"));
+}
+
+#[test]
+fn a_temporary_password_uses_100_random_bits_and_is_reproducible() {
+    let plain = temporary(0);
+    assert_eq!(plain.password, "00000-00000-00000-00000");
+    assert!(plain == temporary(0) && plain.hash.starts_with("$argon2id$v=19$m=32,t=1,p=1$"));
+    let distinct: std::collections::BTreeSet<_> = (0..=100).map(|bit| temporary(1 << bit).password).collect();
+    assert_eq!(distinct.len(), 101);
+}

@@ -1,0 +1,108 @@
+/** The audit log, with filters and a CSV export. The filters are in the address. */
+
+import { useSignal } from "@preact/signals";
+import type { AuditPage as Page } from "../../api/index.ts";
+import { ask, asked } from "../../staff/address.ts";
+import { useAction, useResource } from "../../staff/requests.ts";
+import { Button, Field } from "../../ui/index.tsx";
+import { tAdmin } from "../i18n.ts";
+import { Link } from "../parts/Link.tsx";
+import { Notice } from "../parts/Notice.tsx";
+import { Sheet } from "../parts/Sheet.tsx";
+import { saveFile } from "../parts/saveFile.ts";
+import { Entries } from "./Entries.tsx";
+import { tAudit as t } from "./i18n.ts";
+import { explain, FILTERS, type Filters, fetchCsv, queryOf, search } from "./requests.ts";
+
+import "./audit.css";
+
+export default function AuditPage() {
+  const query = queryOf(asked.value);
+  const key = JSON.stringify(query);
+  const searches = useSignal(0);
+  const download = useAction(explain);
+  const save = () => download.run(async () => saveFile(await fetchCsv(query), "audit.csv"));
+  return (
+    <Sheet
+      title={tAdmin("page.audit")}
+      class="audit"
+      actions={
+        <Button disabled={download.busy.value} onClick={() => void save()}>
+          {t("export")}
+        </Button>
+      }
+    >
+      <FilterForm isFiltered={Object.keys(query).length > 0} onSearch={() => (searches.value += 1)} />
+      {download.error.value && <Notice kind="error">{download.error.value}</Notice>}
+      <Results key={`${searches.value}${key}`} query={query} />
+    </Sheet>
+  );
+}
+
+function FilterForm({ isFiltered, onSearch }: { isFiltered: boolean; onSearch: () => void }) {
+  const isReversed = useSignal(false);
+  const submit = (fields: FormData) => {
+    const filters = Object.fromEntries(FILTERS.map((name) => [name, String(fields.get(name) ?? "").trim()]));
+    const { from, to } = filters;
+    isReversed.value = !!from && !!to && to < from;
+    if (isReversed.value) return;
+    ask(filters, { step: true });
+    onSearch();
+  };
+  // The key replaces a field when a link or the back button changes its filter.
+  const field = (name: keyof Filters) => {
+    const value = asked.value[name] ?? "";
+    return { name, key: `${name}=${value}`, defaultValue: value, autocomplete: "off", spellcheck: false };
+  };
+  return (
+    <>
+      <form
+        class="admin-toolbar"
+        aria-label={t("filter.label")}
+        onSubmit={(event) => {
+          event.preventDefault();
+          submit(new FormData(event.currentTarget));
+        }}
+      >
+        <Field label={t("filter.from")} type="date" min="1970-01-02" {...field("from")} />
+        <Field label={t("filter.to")} type="date" min="1970-01-02" {...field("to")} />
+        <Field label={t("actor")} {...field("actor")} />
+        <Field label={t("action")} {...field("action")} />
+        <Field label={t("object")} hint={t("object.hint")} {...field("object")} />
+        <Button type="submit" primary>
+          {t("filter.go")}
+        </Button>
+        {isFiltered && (
+          <Link class="button" to={{ page: "audit" }}>
+            {t("filter.clear")}
+          </Link>
+        )}
+      </form>
+      {isReversed.value && <Notice kind="error">{t("filter.order")}</Notice>}
+    </>
+  );
+}
+
+function Results({ query }: { query: Filters }) {
+  const first = useResource(() => search(query), "");
+  const older = useSignal<Page[]>([]);
+  const more = useAction(explain);
+  const pages = first.data.value ? [first.data.value, ...older.value] : [];
+  const entries = pages.flatMap((page) => page.entries);
+  const cursor = pages.at(-1)?.cursor;
+  const loadMore = (from: string) => more.run(async () => (older.value = [...older.value, await search(query, from)]));
+  if (first.problem.value) return <Notice kind="error">{explain(first.problem.value.details)}</Notice>;
+  const empty = t(pages.length === 0 ? "loading" : cursor ? "noneYet" : "none");
+  return (
+    <>
+      {entries.length > 0 && <Entries entries={entries} />}
+      {more.error.value && <Notice kind="error">{more.error.value}</Notice>}
+      <div class="row audit-end">
+        {cursor && <Button onClick={() => void loadMore(cursor)}>{t("more")}</Button>}
+        <p class="soft" role="status">
+          {more.busy.value ? t("loading") : entries.length > 0 ? t("shown", { number: entries.length }) : empty}
+        </p>
+      </div>
+    </>
+  );
+}
