@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `entry` | What is recorded, and its stored form |
 //! | `layout` | The partitions and keys of the table `audit` |
-//! | `queue` | The entries that a node has not stored yet; pure |
+//! | `queue` | The entries that a node has not stored yet |
 //! | `log` | A node's writer, [`AuditLog`] |
 //! | `query` | Filtered pages, newest first |
 //! | `maintenance` | Expiry, and restoring exported entries |

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet, VecDeque};
 
+use holdfast_core::metrics;
 use holdfast_core::types::Time;
 
 use crate::{Class, Entry, Outcome};
@@ -35,8 +36,13 @@ impl Queue {
         if self.waiting.len() < QUEUE_ENTRIES {
             self.waiting.push_back(entry);
         } else {
-            self.lost += entry.count;
+            self.lose(&entry);
         }
+    }
+
+    fn lose(&mut self, entry: &Entry) {
+        self.lost += entry.count;
+        metrics::privacy().audit_dropped.inc_by(entry.count);
     }
 
     /// Queues an entry, unless the same actor, action, object and outcome occurred earlier in this hour.
@@ -58,7 +64,7 @@ impl Queue {
         match self.tallies.get_mut(&key) {
             Some(Some(sum)) => merge(sum, &entry),
             Some(repeats) => *repeats = Some(entry),
-            None if is_full => self.lost += entry.count,
+            None if is_full => self.lose(&entry),
             None => {
                 self.tallies.insert(key, None);
                 self.push(entry);

@@ -110,20 +110,21 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
 async fn channels_and_push_services_are_tested_without_a_message() {
     let builder =
         Harness::builder(&[Kind::Telegram, Kind::WhatsApp]).push(&[Push::Web, Push::Fcm, Push::Apns]);
-    let Harness { node, simulator } = builder.start().await;
+    let harness = builder.start().await;
+    let node = &harness.node;
     for integration in ["channel/telegram", "channel/whatsapp", "push/web", "push/fcm", "push/apns"] {
-        let result = test(&node, integration).await;
+        let result = test(node, integration).await;
         assert_eq!(result["ok"], true, "{integration}: {result}");
     }
-    assert_eq!(simulator.rejections(), [""; 0]);
-    assert_eq!(health(&node, "push", "web").await["status"], "unused", "that test contacts nobody");
+    assert_eq!(harness.simulator.rejections(), [""; 0]);
+    assert_eq!(health(node, "push", "web").await["status"], "unused", "that test contacts nobody");
 
     let active = node.admin("GET", "/v1/config").send().await;
     let telegram = active.text.split("[channel.telegram]").nth(1).expect("the table");
     let token = telegram.lines().find(|line| line.starts_with("token")).expect("its token");
     let text = active.text.replace(token, "token = \"1:revoked\"");
     node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(text).send().await.good();
-    let result = test(&node, "channel/telegram").await;
+    let result = test(node, "channel/telegram").await;
     assert_eq!(result["stage"], "authentication", "{result}");
     assert!(
         result["findings"][0]["fix"].is_string() && !result.to_string().contains("1:revoked"),
