@@ -1,1 +1,28 @@
-//! Reads CSV files as spreadsheet programs save them.
+//! Reads CSV files as spreadsheet programs save them. Pure: it knows neither the configuration nor the store.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `encoding` | Detects the encoding, recognizes workbooks, and decodes a stream |
+//! | `records` | Splits text into records, and numbers them as a spreadsheet does |
+//! | `reader` | Finds the separator and the header; the streaming [`Reader`] for any table |
+//! | `cell` | Removes what a spreadsheet adds to a value, and recognizes what it damages |
+//! | `fields`, `values` | The columns of each [`Kind`] of import, and the normal form of their values |
+//! | `sheet` | [`read`]: a whole file as columns and normalized rows |
+
+mod cell;
+mod encoding;
+mod errors;
+mod fields;
+mod reader;
+mod records;
+mod sheet;
+mod values;
+
+pub use cell::{clean, header_key, is_scientific, is_total, shorten};
+pub use encoding::Encoding;
+pub use errors::{Cause, RowProblem, SheetError};
+pub use fields::Kind;
+pub use reader::Reader;
+pub use records::Record;
+pub use sheet::{BYTES_MAX, Options, ROWS_MAX, Sheet, SheetColumn, read};
+pub use values::Row;

@@ -1,7 +1,7 @@
 //! Reads the customers of a replay from CSV, as programs and spreadsheets save it: separated by commas,
 //! semicolons or tabs, with any line ends, and with times in milliseconds or seconds.
 
-use csv::StringRecord;
+use holdfast_spreadsheet::{Encoding, Reader, Record, SheetError, is_total};
 
 use super::{Ending, Outcome, WAITS_MAX, Wait};
 use crate::center::{Center, meant};
@@ -14,14 +14,11 @@ const DURATION_MAX: u64 = 366 * 86_400_000;
 /// The latest arrival, which allows Unix time.
 const ARRIVAL_MAX: u64 = 10_000_000_000_000;
 
-/// The most lines that are searched for the header.
-const TITLE_LINES_MAX: usize = 20;
-
 /// What is wrong with a file.
 #[derive(Debug, thiserror::Error)]
 #[error("{line}: {problem}")]
 pub struct Invalid {
-    line: usize,
+    line: u32,
     problem: String,
 }
 
@@ -49,30 +46,13 @@ struct Columns {
 /// The customers in the file's order. With `center`, each must resolve to one of its queues; without, rows
 /// that name no queue are in `default`.
 pub fn read(text: &str, center: Option<&Center>) -> Result<Vec<Wait>, Invalid> {
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let (skipped, text) = from_header(&text);
-    let delimiter = delimiter(text);
-    let mut reader = csv::ReaderBuilder::new()
-        .delimiter(delimiter)
-        .has_headers(false)
-        .flexible(true)
-        .trim(csv::Trim::All)
-        .from_reader(text.as_bytes());
-    let (mut columns, mut waits) = (None, Vec::new());
-    for record in reader.records() {
-        let record = record.map_err(|error| Invalid { line: 1, problem: error.to_string() })?;
-        let invalid = |problem| Invalid { line: skipped + line_of(text, &record), problem };
-        if record.iter().all(str::is_empty) || is_total(&record) {
-            continue;
-        }
-        match &columns {
-            None => columns = Some(Columns::read(&record, delimiter).map_err(invalid)?),
-            Some(_) if waits.len() >= WAITS_MAX => {
-                return Err(invalid(format!("more than {WAITS_MAX} customers")));
-            }
-            Some(columns) => waits.push(columns.row(&record, waits.len() + 1, center).map_err(invalid)?),
-        }
-    }
+    let is_header =
+        |cells: &[String]| cells.len() > 1 && cells.iter().any(|cell| fold(cell).contains("arrives"));
+    let waits = match Reader::new(text.as_bytes(), Encoding::UTF_8, |cells| usize::from(is_header(cells))) {
+        Ok(reader) => rows(reader, center)?,
+        Err(SheetError::Empty) => Vec::new(),
+        Err(error) => return Err(error.into()),
+    };
     let arrivals = || waits.iter().map(|wait: &Wait| wait.arrives);
     let problem = match arrivals().min().zip(arrivals().max()) {
         None => {
@@ -86,30 +66,33 @@ pub fn read(text: &str, center: Option<&Center>) -> Result<Vec<Wait>, Invalid> {
     Err(Invalid { line: 1, problem: problem.to_owned() })
 }
 
-/// The number of lines before the header, and the text from there on. A title or Excel's `sep=;` may precede it.
-fn from_header(text: &str) -> (usize, &str) {
-    let lines = || text.split_inclusive('\n');
-    let is_header = |line: &str| line.to_lowercase().contains("arrives") && line.contains([',', ';', '\t']);
-    let skipped = lines().take(TITLE_LINES_MAX).position(is_header).unwrap_or(0);
-    (skipped, &text[lines().take(skipped).map(str::len).sum::<usize>()..])
+fn rows(reader: Reader<&[u8]>, center: Option<&Center>) -> Result<Vec<Wait>, Invalid> {
+    let header = reader.header();
+    let columns = Columns::read(&header.cells, reader.separator());
+    let columns = columns.map_err(|problem| Invalid { line: header.line, problem })?;
+    let mut waits = Vec::new();
+    for record in reader {
+        let Record { line, cells, .. } = record?;
+        if cells.first().is_some_and(|cell| is_total(cell)) {
+            continue;
+        }
+        if waits.len() >= WAITS_MAX {
+            return Err(Invalid { line, problem: format!("more than {WAITS_MAX} customers") });
+        }
+        waits
+            .push(columns.row(&cells, waits.len() + 1, center).map_err(|problem| Invalid { line, problem })?);
+    }
+    Ok(waits)
 }
 
-/// The most frequent separator of the header.
-fn delimiter(text: &str) -> u8 {
-    let header = text.lines().next().unwrap_or_default();
-    let count = |separator: &u8| header.bytes().filter(|byte| byte == separator).count();
-    [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',')
-}
-
-/// A record's position is before the empty lines that the reader skipped.
-fn line_of(text: &str, record: &StringRecord) -> usize {
-    let start = record.position().and_then(|at| usize::try_from(at.byte()).ok()).unwrap_or(0);
-    let (before, rest) = text.split_at_checked(start).unwrap_or_default();
-    1 + before.matches('\n').count() + rest.bytes().take_while(|byte| *byte == b'\n').count()
+impl From<SheetError> for Invalid {
+    fn from(error: SheetError) -> Self {
+        Self { line: 1, problem: error.to_string() }
+    }
 }
 
 impl Columns {
-    fn read(header: &StringRecord, delimiter: u8) -> Result<Self, String> {
+    fn read(header: &[String], delimiter: u8) -> Result<Self, String> {
         let names: Vec<String> = header.iter().map(|name| fold(name).replace([' ', '-'], "_")).collect();
         let find = |name: &str| match names.iter().filter(|known| *known == name).count() {
             0 | 1 => Ok(names.iter().position(|known| known == name)),
@@ -125,7 +108,7 @@ impl Columns {
             }
         };
         let required = |name: &'static str| {
-            let found = || shorten(&header.iter().collect::<Vec<_>>().join(", "));
+            let found = || shorten(&header.join(", "));
             time(name)?.ok_or_else(|| {
                 format!("the header needs a column `{name}_ms` or `{name}_s`, but has: {}", found())
             })
@@ -144,11 +127,12 @@ impl Columns {
         })
     }
 
-    fn row(&self, record: &StringRecord, number: usize, center: Option<&Center>) -> Result<Wait, String> {
+    fn row(&self, record: &[String], number: usize, center: Option<&Center>) -> Result<Wait, String> {
         if record.iter().skip(self.count).any(|cell| !cell.is_empty()) {
             return Err(format!("{} values, but the header has {} columns", record.len(), self.count));
         }
-        let text = |index: Option<usize>| record.get(index?).filter(|cell| !cell.is_empty());
+        let text =
+            |index: Option<usize>| record.get(index?).map(|cell| cell.trim()).filter(|cell| !cell.is_empty());
         let time = |column: Option<TimeColumn>, max| {
             let cell = column.zip(text(column.map(|column| column.index)));
             cell.map(|(column, cell)| self.time(column, cell, max)).transpose()
@@ -228,11 +212,6 @@ fn is_grouped(cell: &str, separator: char) -> bool {
     cell.split_once(separator).is_some_and(|(thousands, rest)| {
         (1..=3).contains(&thousands.len()) && !thousands.starts_with('0') && rest.len() == 3
     })
-}
-
-/// Whether this is a spreadsheet's row of sums.
-fn is_total(record: &StringRecord) -> bool {
-    record.get(0).is_some_and(|cell| ["total", "sum", "summe", "gesamt"].contains(&fold(cell).as_str()))
 }
 
 fn ending(cell: &str) -> Result<Ending, String> {

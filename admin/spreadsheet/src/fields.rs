@@ -1,0 +1,174 @@
+//! The fields of each kind of import, and the headers that name them.
+
+use crate::cell::{header_key, tidy};
+
+/// Characters of the part after the dot in a field such as `attribute.city`.
+const SUFFIX_CHARS: usize = 64;
+
+/// What a file holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Agents,
+    Contacts,
+    Responses,
+}
+
+/// How a field's values are written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Format {
+    /// Identifies the row.
+    Key,
+    /// The name of a person.
+    Person,
+    Line,
+    Text,
+    /// Names from the configuration.
+    List,
+    Roles,
+    /// Skills with levels.
+    Skills,
+    Number,
+    Boolean,
+}
+
+/// A field's name, its format, and its headers as [`header_key`] writes them, the most specific first. A name
+/// that ends in a dot stands for a family of fields.
+struct Field(&'static str, Format, &'static str);
+
+const UNITS: Field = Field("units", Format::List, "units unit einheiten einheit bereiche bereich");
+
+const AGENTS: &[Field] = &[
+    Field(
+        "name",
+        Format::Key,
+        "username signinname loginname login anmeldename benutzername user benutzer agentname name",
+    ),
+    Field("nick", Format::Person, "nick nickname displayname anzeigename spitzname fullname name"),
+    UNITS,
+    Field("roles", Format::Roles, "roles role rollen rolle"),
+    Field("queues", Format::List, "queues queue warteschlangen warteschlange"),
+    Field("capacity", Format::Number, "capacity kapazitat kapazitaet"),
+    Field("skills", Format::Skills, "skills skill fahigkeiten faehigkeiten kenntnisse"),
+    Field("resume_allowance", Format::Number, "resumeallowance"),
+    Field("role.", Format::Boolean, "role rolle"),
+    Field("queue.", Format::Boolean, "queue warteschlange"),
+    Field("skill.", Format::Number, "skill fahigkeit faehigkeit"),
+];
+
+const CONTACTS: &[Field] = &[
+    Field(
+        "customer",
+        Format::Key,
+        "customernumber customerno customerid kundennummer kundennr kdnr customer",
+    ),
+    Field("email", Format::Key, "email emailaddress emailadresse mailadresse mail"),
+    Field("phone", Format::Key, "phone phonenumber telephone telefon telefonnummer rufnummer tel"),
+    Field("mobile", Format::Key, "mobile mobilephone mobilenumber mobil mobilnummer mobiltelefon handy"),
+    Field("name", Format::Person, "fullname customername kundenname name"),
+    Field("first_name", Format::Person, "firstname givenname vorname"),
+    Field("last_name", Format::Person, "lastname surname familyname nachname familienname"),
+    Field("unit", Format::Line, "unit einheit"),
+    Field("attribute.", Format::Text, "attribute attribut"),
+];
+
+const RESPONSES: &[Field] = &[
+    Field("name", Format::Key, "name title titel bezeichnung"),
+    Field("shortcut", Format::Line, "shortcut abbreviation kurzel kuerzel abkurzung abkuerzung"),
+    Field("category", Format::Line, "category kategorie"),
+    UNITS,
+    Field("text", Format::Text, "text response antwort antworttext"),
+    Field("text.", Format::Text, "text antwort"),
+];
+
+impl Field {
+    fn is_family(&self) -> bool {
+        self.0.ends_with('.')
+    }
+
+    /// The member of this family that a header names: `skill.german`, `Skill: German` or `Text (de)`.
+    fn member(&self, title: &str) -> Option<String> {
+        let is_language = self.0 == "text.";
+        let separators: &[char] = if is_language { &['.', ':', '_', '-', '(', ' '] } else { &['.', ':'] };
+        let (family, suffix) = title.split_once(separators)?;
+        let suffix = match self.1 {
+            Format::Text if is_language => {
+                suffix.trim_matches(['(', ')', ' ']).to_lowercase().replace('_', "-")
+            }
+            Format::Text => tidy(suffix),
+            _ => tidy(suffix).to_lowercase(),
+        };
+        let is_named = self.2.split(' ').any(|alias| alias == header_key(family));
+        (is_named && self.allows(&suffix)).then(|| format!("{}{suffix}", self.0))
+    }
+
+    fn allows(&self, suffix: &str) -> bool {
+        let is_subtag = |part: &str| {
+            !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
+        };
+        let is_language =
+            suffix.split('-').all(is_subtag) && matches!(suffix.find('-').unwrap_or(suffix.len()), 2 | 3);
+        (1..=SUFFIX_CHARS).contains(&suffix.chars().count())
+            && !suffix.contains(char::is_control)
+            && (is_language || self.0 != "text.")
+    }
+}
+
+impl Kind {
+    const fn fields(self) -> &'static [Field] {
+        match self {
+            Self::Agents => AGENTS,
+            Self::Contacts => CONTACTS,
+            Self::Responses => RESPONSES,
+        }
+    }
+
+    /// The names of the fields. One that ends in a dot takes a suffix, as in `text.de`.
+    pub fn field_names(self) -> impl Iterator<Item = &'static str> {
+        self.fields().iter().map(|field| field.0)
+    }
+
+    /// The fields that identify a row; it needs at least one.
+    pub fn keys(self) -> impl Iterator<Item = &'static str> {
+        self.fields().iter().filter(|field| field.1 == Format::Key).map(|field| field.0)
+    }
+
+    /// The format of a field, if this kind has it.
+    pub(crate) fn format(self, name: &str) -> Option<Format> {
+        let is_it = |field: &&Field| match name.strip_prefix(field.0) {
+            Some(suffix) if field.is_family() => field.allows(suffix),
+            suffix => suffix == Some(""),
+        };
+        self.fields().iter().find(is_it).map(|field| field.1)
+    }
+
+    /// The field that each header names.
+    pub(crate) fn map(self, titles: &[String]) -> Vec<Option<String>> {
+        let keys: Vec<String> = titles.iter().map(|title| header_key(title)).collect();
+        let mut mapped: Vec<Option<String>> = vec![None; titles.len()];
+        for field in self.fields() {
+            let is_free =
+                |alias: &&str| keys.iter().zip(&mapped).any(|(key, to)| key == alias && to.is_none());
+            let alias = field.2.split(' ').find(is_free);
+            for (index, to) in mapped.iter_mut().enumerate().filter(|(_, to)| to.is_none()) {
+                *to = if field.is_family() {
+                    field.member(&titles[index])
+                } else {
+                    (alias == Some(keys[index].as_str())).then(|| field.0.to_owned())
+                };
+            }
+        }
+        // Beside "Vorname", "Name" is the last name.
+        let has = |name: &str| mapped.iter().any(|to| to.as_deref() == Some(name));
+        if has("first_name") && !has("last_name") {
+            let names = mapped.iter_mut().zip(&keys).filter(|(_, key)| *key == "name");
+            names.for_each(|(to, _)| *to = Some("last_name".to_owned()));
+        }
+        mapped
+    }
+
+    /// How well these cells fit as the header: the number of known columns, if one is a key.
+    pub(crate) fn score(self, titles: &[String]) -> usize {
+        let mapped: Vec<String> = self.map(titles).into_iter().flatten().collect();
+        if self.keys().any(|key| mapped.iter().any(|field| field == key)) { mapped.len() } else { 0 }
+    }
+}

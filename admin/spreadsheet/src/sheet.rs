@@ -1,0 +1,196 @@
+//! Reads a whole file of agents, contacts or standard responses.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::cell::{self, clean, shorten};
+use crate::{Cause, Encoding, Kind, Reader, Record, Row, RowProblem, SheetError};
+
+/// The largest file.
+pub const BYTES_MAX: usize = 10 << 20;
+/// The most rows of data.
+pub const ROWS_MAX: usize = 50_000;
+/// The most values in mapped columns. Each takes far more memory than its two bytes in the file.
+const VALUES_MAX: usize = 1_000_000;
+/// Values that are shown to confirm the encoding.
+const SAMPLES_MAX: usize = 5;
+
+/// What the admin has chosen in place of the detection.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// A byte order mark takes precedence.
+    pub encoding: Option<Encoding>,
+    /// Fields by column letter. An empty field ignores the column.
+    pub columns: BTreeMap<String, String>,
+}
+
+/// A column that has a header or a value.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ImportColumn)]
+pub struct SheetColumn {
+    /// As in a spreadsheet: `A` to `Z`, then `AA`.
+    pub letter: String,
+    pub header: String,
+    /// The field that it fills; absent if the column is ignored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub field: Option<String>,
+    /// The start of its first value.
+    pub sample: String,
+}
+
+/// A file that has been read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sheet {
+    pub encoding: Encoding,
+    /// Whether the file is not Unicode and no encoding was chosen, so that somebody should check the samples.
+    pub is_encoding_guessed: bool,
+    /// Values with characters outside ASCII.
+    pub samples: Vec<String>,
+    pub separator: char,
+    pub header_row: u32,
+    pub columns: Vec<SheetColumn>,
+    /// Why the columns must be mapped differently. There are no rows until they are.
+    pub mapping_error: Option<String>,
+    pub rows: Vec<Row>,
+}
+
+/// Reads a CSV file.
+pub fn read(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetError> {
+    if file.len() > BYTES_MAX {
+        return Err(SheetError::TooLarge(BYTES_MAX));
+    }
+    let encoding = Encoding::detect(file, options.encoding)?;
+    let reader = Reader::new(file, encoding, |titles| kind.score(titles))?;
+    let header = reader.header().clone();
+    let mut sheet = Sheet {
+        encoding,
+        is_encoding_guessed: options.encoding.is_none() && encoding.is_fallback(),
+        samples: Vec::new(),
+        separator: char::from(reader.separator()),
+        header_row: header.row,
+        columns: columns(kind, &header.cells, options)?,
+        mapping_error: None,
+        rows: Vec::new(),
+    };
+    sheet.mapping_error = mapping_error(kind, &sheet.columns, header.row);
+    let mut values = 0;
+    for (count, record) in reader.enumerate() {
+        let mut record = record?;
+        if count >= ROWS_MAX {
+            return Err(SheetError::TooManyRows(ROWS_MAX));
+        }
+        record.cells.iter_mut().filter(|cell| !cell.is_empty()).for_each(|cell| *cell = clean(cell));
+        sheet.take_samples(&record.cells);
+        if sheet.mapping_error.is_none() {
+            let row = sheet.row(kind, &record);
+            values += row.values.len();
+            sheet.rows.push(row);
+        }
+        if values > VALUES_MAX {
+            return Err(SheetError::TooManyValues(VALUES_MAX));
+        }
+    }
+    sheet.columns.retain(|column| !column.header.is_empty() || !column.sample.is_empty());
+    Ok(sheet)
+}
+
+fn columns(kind: Kind, titles: &[String], options: &Options) -> Result<Vec<SheetColumn>, SheetError> {
+    let column = |(index, (title, field)): (usize, (&String, Option<String>))| SheetColumn {
+        letter: letter(index),
+        header: shorten(title),
+        field,
+        sample: String::new(),
+    };
+    let mut columns: Vec<SheetColumn> = titles.iter().zip(kind.map(titles)).enumerate().map(column).collect();
+    for (letter, field) in &options.columns {
+        let column = columns.iter_mut().find(|column| column.letter.eq_ignore_ascii_case(letter));
+        let column = column.ok_or_else(|| SheetError::UnknownColumn(shorten(letter)))?;
+        if !field.is_empty() && kind.format(field).is_none() {
+            let expected = kind.field_names().map(|name| name.replace('.', ".NAME")).collect::<Vec<_>>();
+            return Err(SheetError::UnknownField { field: shorten(field), expected: expected.join(", ") });
+        }
+        column.field = Some(field.clone()).filter(|field| !field.is_empty());
+    }
+    Ok(columns)
+}
+
+fn letter(index: usize) -> String {
+    let last = ('A'..='Z').nth(index % 26).unwrap_or('A');
+    if index < 26 { last.to_string() } else { format!("{}{last}", letter(index / 26 - 1)) }
+}
+
+fn mapping_error(kind: Kind, columns: &[SheetColumn], header_row: u32) -> Option<String> {
+    let mut letters = BTreeMap::new();
+    for column in columns {
+        if let Some(field) = column.field.as_deref()
+            && let Some(first) = letters.insert(field, &column.letter)
+        {
+            return Some(format!(
+                "columns {first} and {} are both `{field}`; ignore one of them",
+                column.letter
+            ));
+        }
+    }
+    let keys: Vec<&str> = kind.keys().collect();
+    (!keys.iter().any(|key| letters.contains_key(key))).then(|| {
+        let keys = keys.join("` or `");
+        format!(
+            "the header (row {header_row}) has no column `{keys}`; add a header row, or map a column to it"
+        )
+    })
+}
+
+impl Sheet {
+    fn take_samples(&mut self, cells: &[String]) {
+        for (column, cell) in
+            self.columns.iter_mut().zip(cells).filter(|(column, _)| column.sample.is_empty())
+        {
+            column.sample = shorten(cell);
+        }
+        if self.samples.len() < SAMPLES_MAX
+            && let Some(sample) = cells.iter().find(|cell| !cell.is_ascii()).map(|cell| shorten(cell))
+            && !self.samples.contains(&sample)
+        {
+            self.samples.push(sample);
+        }
+    }
+
+    fn row(&self, kind: Kind, record: &Record) -> Row {
+        let cells = self.columns.iter().zip(&record.cells).filter(|(_, cell)| !cell.is_empty());
+        let values = cells.filter_map(|(column, cell)| Some((column.field.clone()?, cell.clone())));
+        let mut row = Row::new(kind, record.row, values);
+        if let Some(problem) = self.layout_problem(kind, record) {
+            // It explains whatever else is wrong with the values.
+            row.problems = vec![problem];
+        } else if self.is_encoding_guessed && row.is_valid() {
+            let suspect = row.values.iter().find(|(_, value)| cell::suggests_other_code_page(value));
+            row.problems.extend(
+                suspect.map(|(field, value)| RowProblem::new(Some(field), Cause::WrongEncoding, value)),
+            );
+        }
+        row
+    }
+
+    fn layout_problem(&self, kind: Kind, record: &Record) -> Option<RowProblem> {
+        if record.has_stray_quote {
+            return Some(RowProblem::new(None, Cause::StrayQuote, ""));
+        }
+        if let Some((index, cell)) =
+            record.cells.iter().enumerate().skip(self.columns.len()).find(|(_, cell)| !cell.is_empty())
+        {
+            let problem = RowProblem::new(None, Cause::ExtraCells, cell);
+            return Some(RowProblem { column: Some(letter(index)), ..problem });
+        }
+        let mut filled = record.cells.iter().filter(|cell| !cell.is_empty());
+        let first = filled.next()?;
+        let is_prose = first.contains(' ') && first.contains(char::is_alphabetic);
+        let is_note = is_prose && self.columns.len() > 1 && filled.clone().next().is_none();
+        // A response can be about a total, and then has a text.
+        let is_sum = cell::is_total(first)
+            && (kind != Kind::Responses || !filled.any(|cell| cell.contains(char::is_alphabetic)));
+        (is_note || is_sum).then(|| RowProblem::new(None, Cause::NotData, first))
+    }
+}
