@@ -60,6 +60,6 @@ pub use sections::staff::unit::{Monitoring, Unit};
 pub use sections::tag::Tag;
 pub use sections::{Center, flow, integrations, messaging};
 pub use values::{
-    Label, Secret, SecretFiles, check_nesting, explain, is_secret_file_name, read_duration, read_size,
-    write_duration, write_size,
+    AGENT_NAME, Label, Secret, SecretFiles, check_nesting, explain, is_secret_file_name, read_duration,
+    read_size, write_duration, write_size,
 };

@@ -4,7 +4,11 @@
 use std::collections::BTreeMap;
 
 use super::validate::{check_attributes, too_large};
-use super::{Contact, ContactError, ContactTags, Edit, Identifier, NAME_ATTRIBUTE, Profile, limits, names};
+use super::{
+    Contact, ContactError, ContactTags, Edit, Identifier, NAME_ATTRIBUTE, Profile, limits, matching, names,
+};
+use crate::codec::{Redacted, Row};
+use crate::types::ContactId;
 
 /// The contact after an edit that was made from `version`.
 pub fn apply(contact: &Contact, version: u64, edit: &Edit) -> Result<Contact, ContactError> {
@@ -96,4 +100,61 @@ fn add_tags(contact: &mut Contact, tags: &[String]) -> bool {
         contact.survivor_mut().tags.push(tag.clone());
     }
     true
+}
+
+/// One row of a spreadsheet import. It adds to one contact or creates one; it never removes or merges.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct ContactRow {
+    /// Unverified, and strongest first.
+    #[peer(1)]
+    pub identifiers: Vec<Identifier>,
+    #[peer(2)]
+    pub attributes: BTreeMap<String, String>,
+    /// The unit in which the contact becomes visible.
+    #[peer(3)]
+    #[show]
+    pub unit: String,
+}
+
+impl ContactRow {
+    /// The candidate that the row describes, if any. A contact with another customer number is another person,
+    /// even if the two share an email address or a phone number.
+    pub fn find<'a>(&self, candidates: &'a [Contact]) -> Result<Option<&'a Contact>, ContactError> {
+        let matches =
+            |contact: &&Contact| matching::select(&self.identifiers, std::slice::from_ref(contact)).is_some();
+        let mut found = candidates.iter().filter(matches);
+        match (found.next(), found.next()) {
+            (first, None) => Ok(first),
+            (_, Some(_)) => Err(ContactError::Ambiguous),
+        }
+    }
+
+    /// A new contact with the row's values.
+    pub fn create(&self, id: ContactId) -> Result<Contact, ContactError> {
+        if self.identifiers.len() > limits::IDENTIFIERS {
+            return Err(too_large("identifiers", limits::IDENTIFIERS));
+        }
+        check_attributes("attributes", &self.attributes)?;
+        let mut profile = Profile { origin: self.identifiers.first().cloned(), ..Profile::new(id) };
+        set_attributes(&mut profile, &self.attributes);
+        profile.add_unit(&self.unit);
+        let mut contact = Contact::single(profile);
+        matching::absorb(&mut contact, id, &self.identifiers, false);
+        Ok(contact)
+    }
+
+    /// The contact with the row's values, or `None` if it has all of them already.
+    pub fn update(&self, contact: &Contact) -> Result<Option<Contact>, ContactError> {
+        let held = contact.attributes();
+        let mut set = self.attributes.clone();
+        set.retain(|key, value| held.get(key) != Some(value));
+        let is_visible = contact.is_visible_in(std::slice::from_ref(&self.unit));
+        if is_visible && set.is_empty() && self.identifiers.iter().all(|one| contact.holds(one)) {
+            return Ok(None);
+        }
+        let change = Edit { set, add_identifiers: self.identifiers.clone(), ..Edit::default() };
+        let mut updated = apply(contact, contact.version(), &change)?;
+        updated.survivor_mut().add_unit(&self.unit);
+        Ok(Some(updated))
+    }
 }

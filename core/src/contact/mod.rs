@@ -32,6 +32,7 @@ mod view;
 
 pub use address::ChannelAddress;
 pub use block::ContactBlock;
+pub use edit::ContactRow;
 pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
 pub use policy::{Policy, search_identifiers};
 pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};

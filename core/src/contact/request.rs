@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::import::{ContactImport, ContactImported};
-use super::{Contact, EntryId, Identifier};
+use super::{Contact, ContactRow, EntryId, Identifier};
 use crate::codec::interned::get_field_name;
 use crate::codec::{Redacted, Row, not_redacted};
 use crate::types::{ContactId, MessageId, Previous, Seq, SessionId, Time};
@@ -154,6 +154,9 @@ pub enum Change {
     /// Blocks the conversation's contact in its unit, or without `until` lifts the block.
     #[peer(9)]
     Block { #[peer(11)] conversation: Conversation, #[peer(13)] until: Option<Time> },
+    /// Creates or updates the contact that a spreadsheet row describes.
+    #[peer(253)]
+    ImportRow(#[peer(14)] ContactRow),
 }
 
 /// A change with its idempotency id.
@@ -245,6 +248,9 @@ pub enum ContactError {
     #[error("{field} {wants}")]
     #[peer(6)]
     Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
+    #[error("the identifiers belong to more than one contact")]
+    #[peer(253)]
+    Ambiguous,
     #[error("this id was used before with other content")]
     #[peer(7)]
     IdReused,

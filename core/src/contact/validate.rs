@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Change, ContactError, Edit, Identifier, NewItem, limits};
+use super::{Change, ContactError, ContactRow, Edit, Identifier, NewItem, limits};
 use crate::types::Time;
 
 /// Milliseconds by which an item's time may be ahead of the directory's clock.
@@ -12,7 +12,8 @@ impl Change {
     /// Checks sizes and forms.
     pub fn validate(&self, now: Time) -> Result<(), ContactError> {
         match self {
-            Self::FindOrCreate { identifiers, attributes, .. } => {
+            Self::FindOrCreate { identifiers, attributes, .. }
+            | Self::ImportRow(ContactRow { identifiers, attributes, .. }) => {
                 check_identifiers(identifiers)?;
                 check_attributes("attributes", attributes)
             }

@@ -37,6 +37,7 @@ impl Directory {
                 self.relink(conversation, (*contact, identifiers), applied).await
             }
             Change::AddItem { identifiers, item } => self.add_item(identifiers, item, applied).await,
+            Change::ImportRow(row) => self.import_row(row, applied).await,
             Change::Block { conversation, until } => self.block(conversation, *until, &request.author).await,
         }
     }
@@ -207,7 +208,7 @@ impl Directory {
 }
 
 /// Whether the contact remembers this request.
-fn is_retry(contact: &Contact, request: Applied) -> Result<bool, ContactError> {
+pub(super) fn is_retry(contact: &Contact, request: Applied) -> Result<bool, ContactError> {
     match contact.applied(request.id) {
         Some((_, known)) if known.content != request.content => Err(ContactError::IdReused),
         known => Ok(known.is_some()),

@@ -11,6 +11,7 @@
 //! | `changes` | Edits, notes, merges, splits and items |
 //! | `import` | Contacts and links from another store |
 //! | `erasure` | Unlinks erased conversations, and erases contacts |
+//! | `spreadsheet` | Applies a row of a spreadsheet import |
 //! | `backfill` | Links the records that were created below level 3 |
 
 mod backfill;
@@ -21,6 +22,7 @@ mod import;
 mod links;
 mod locks;
 mod selection;
+mod spreadsheet;
 #[cfg(test)]
 pub(in crate::shard) mod tests;
 mod writing;

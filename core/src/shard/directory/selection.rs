@@ -58,7 +58,7 @@ impl Directory {
 
     /// The contacts that are listed under the identifiers. If an identifier has more than are read, those
     /// created from it are added, because one of them wins.
-    async fn candidates(&self, identifiers: &[Identifier]) -> Attempt<Vec<ContactId>> {
+    pub(super) async fn candidates(&self, identifiers: &[Identifier]) -> Attempt<Vec<ContactId>> {
         let (reader, hasher) = (self.services.contacts(), &self.services.hasher);
         let (mut reads, mut owners) = (Vec::new(), Vec::new());
         for identifier in identifiers {
@@ -81,7 +81,7 @@ impl Directory {
 
     /// The first id for this origin that has no profile. A retry, and an evicted directory's late write, thus
     /// target the same row.
-    async fn free_id(&self, origin: &Identifier, request: Applied) -> Attempt<ContactId> {
+    pub(super) async fn free_id(&self, origin: &Identifier, request: Applied) -> Attempt<ContactId> {
         let reader = self.services.contacts();
         for n in 0..ORIGINS {
             let id = self.services.hasher.contact(origin, n);

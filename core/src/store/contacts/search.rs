@@ -38,6 +38,13 @@ impl ContactReader {
         self.collect(&terms, LISTED_PER_TERM, is_wanted).await
     }
 
+    /// The contacts of any unit that hold one of the identifiers.
+    pub async fn holders(&self, identifiers: &[Identifier]) -> Result<Vec<Contact>, ReadError> {
+        let terms: Vec<u128> = identifiers.iter().flat_map(|one| self.hasher.lookups(one)).collect();
+        self.collect(&terms, limits::CANDIDATES, |contact| identifiers.iter().any(|one| contact.holds(one)))
+            .await
+    }
+
     /// Other contacts of these units that share an identifier with this one.
     pub async fn duplicates(&self, contact: &Contact, units: &[String]) -> Result<Vec<Contact>, ReadError> {
         let identifiers = contact.identifiers();

@@ -22,6 +22,9 @@ fn rejection(error: ContactError) -> Problem {
         ContactError::NoContact => Code::NoContact.into(),
         ContactError::SameContact => Code::SameContact.into(),
         ContactError::NotMerged => Code::NotMerged.into(),
+        ContactError::Ambiguous => {
+            Problem::malformed("identifiers", "`identifiers` must not belong to more than one contact.")
+        }
         ContactError::IdReused => Code::MessageIdReused.into(),
         ContactError::LevelTooLow => Code::LevelTooLow.into(),
         ContactError::VersionConflict { current } => {
