@@ -4,6 +4,7 @@ pub mod archive;
 mod body;
 mod conversation;
 pub mod entry;
+pub mod ucs;
 
 pub use conversation::{Conversation, Invalid};
 // `#[derive(Row)]` refers to `crate::codec`.

@@ -3,6 +3,7 @@
 mod bots;
 mod edge;
 mod gms;
+mod imports;
 mod peers;
 mod store;
 mod templates;
@@ -13,7 +14,8 @@ pub type Reader = fn(&[u8]);
 /// All of them.
 pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
     let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS).chain(&bots::READERS);
-    ours.chain(&gms::READERS).chain(&templates::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
+    let ours = ours.chain(&gms::READERS).chain(&templates::READERS).chain(&imports::READERS);
+    ours.chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 
 /// What was read is the same once it was written and read again.

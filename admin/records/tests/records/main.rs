@@ -1,1 +1,3 @@
 //! Tests of `holdfast-records`, through its public interface.
+
+mod ucs;
