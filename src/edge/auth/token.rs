@@ -131,6 +131,19 @@ impl Signer {
         self.customers.store(Arc::new(key(customers)));
     }
 
+    /// 128 bits that every node computes alike for these inputs, and that nobody else can predict.
+    #[must_use]
+    pub fn derive(&self, purpose: &'static str, parts: &[&str]) -> u128 {
+        // No token begins with this text, so the key is not the tag of one.
+        let own = hmac::sign(&self.staff, format!("holdfast derived {purpose}").as_bytes());
+        let mut context = hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA256, own.as_ref()));
+        for part in parts {
+            context.update(&(part.len() as u64).to_be_bytes());
+            context.update(part.as_bytes());
+        }
+        context.sign().as_ref().iter().take(16).fold(0, |bits, byte| (bits << 8) | u128::from(*byte))
+    }
+
     /// Runs with the key of a kind of token.
     fn with_key<T>(&self, kind: u8, run: impl FnOnce(&hmac::Key) -> T) -> T {
         if kind == STAFF { run(&self.staff) } else { run(&self.customers.load()) }

@@ -38,13 +38,27 @@ impl From<&Response> for Wording {
 /// The text in which a response is `new` instead of `old`, or is gone; nothing if it is no text of responses.
 #[must_use]
 pub fn edit(text: &str, name: &str, old: &Wording, new: Option<&Wording>) -> Option<String> {
+    edit_all(text, [(name, old, new)])
+}
+
+/// Like [`edit`], for several responses.
+#[must_use]
+pub fn edit_all<'a>(
+    text: &str,
+    edits: impl IntoIterator<Item = (&'a str, &'a Wording, Option<&'a Wording>)>,
+) -> Option<String> {
     let mut document: DocumentMut = text.parse().ok()?;
     let mut unnamed = Table::new();
     unnamed.set_implicit(true);
     let all = document.entry("response").or_insert(Item::Table(unnamed)).as_table_like_mut()?;
+    edits.into_iter().try_for_each(|(name, old, new)| edit_entry(all, name, old, new))?;
+    Some(document.to_string())
+}
+
+fn edit_entry(all: &mut dyn TableLike, name: &str, old: &Wording, new: Option<&Wording>) -> Option<()> {
     let Some(new) = new else {
         all.remove(name);
-        return Some(document.to_string());
+        return Some(());
     };
     if !all.contains_key(name) {
         all.insert(name, toml_edit::table());
@@ -63,7 +77,7 @@ pub fn edit(text: &str, name: &str, old: &Wording, new: Option<&Wording>) -> Opt
     if new.text != old.text {
         set(entry, "text", Some(texts(&new.text)));
     }
-    Some(document.to_string())
+    Some(())
 }
 
 fn set(entry: &mut dyn TableLike, key: &str, item: Option<Item>) {

@@ -9,7 +9,7 @@ mod scope;
 #[cfg(test)]
 mod tests;
 
-pub use edit::{Wording, edit};
+pub use edit::{Wording, edit, edit_all};
 pub use fill::Known;
 pub use find::{Found, Listing, find};
 pub use read::{read, read_change, read_stored, with_files};

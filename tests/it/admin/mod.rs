@@ -3,6 +3,7 @@
 mod access;
 mod access_export;
 mod audit;
+mod import;
 mod integrations;
 mod passwords;
 mod redaction;

@@ -11,7 +11,7 @@ export interface LazyPage {
 
 // biome-ignore format: one line for each page
 export const PAGES: LazyPage[] = [
-  // Import
+  { name: "import", title: "page.import", load: () => import("./import/ImportPage.tsx") },
 
   { name: "audit", title: "page.audit", load: () => import("./audit/AuditPage.tsx") },
 

@@ -38,6 +38,8 @@ export interface RequestOptions {
   query?: Values;
   header?: Record<string, string>;
   body?: unknown;
+  /** Sent as it is, in place of `body`. */
+  file?: Blob;
   timeoutMs?: number;
 }
 
@@ -63,7 +65,7 @@ export async function request(route: string, options: RequestOptions = {}): Prom
         ...(token ? { Authorization: `Bearer ${token}` } : {}),
         ...header,
       },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      body: options.file ?? JSON.stringify(body),
       signal: AbortSignal.timeout(timeoutMs),
     });
     text = await response.text();

@@ -151,6 +151,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("channels on the desk", "center/channels.mjs"),
             ("reports and the wallboard", "reports/reports.mjs"),
             ("search", "reports/search.mjs"),
+            ("spreadsheet import", "center/admin/import.mjs"),
             ("redaction and the Privacy page", "center/admin/privacy.mjs"),
             ("agents and a supervisor", "floor.mjs"),
         ] {

@@ -9,6 +9,7 @@ pub mod config;
 mod contacts;
 mod extract;
 pub mod guard;
+mod import;
 pub mod integrations;
 pub mod privacy;
 
@@ -29,6 +30,7 @@ pub fn routes() -> Routes {
         // One line per resource.
         .merge(agents::routes())
         .merge(audit::routes())
+        .merge(import::routes())
         .merge(config::routes())
         .merge(privacy::routes())
         .merge(integrations::routes())

@@ -22,7 +22,7 @@ pub struct Sanitizer<'a> {
 }
 
 impl<'a> Sanitizer<'a> {
-    pub(super) fn new(center: &'a Center, units: &'a [String]) -> Self {
+    pub fn new(center: &'a Center, units: &'a [String]) -> Self {
         let mut seen = BTreeSet::new();
         let services = center.services.values().filter(|service| units.contains(&service.unit));
         let distinct = services.filter(|service| seen.insert(service.masks.clone()));
@@ -43,13 +43,19 @@ impl<'a> Sanitizer<'a> {
         self.mask("", lines(text).trim())
     }
 
-    pub(super) fn attributes(
-        &self,
-        attributes: Option<BTreeMap<String, String>>,
-    ) -> BTreeMap<String, String> {
+    pub fn attributes(&self, attributes: Option<BTreeMap<String, String>>) -> BTreeMap<String, String> {
         let sanitize =
             |(key, value): (String, String)| (self.mask("", &line(&key)), self.mask(&key, &lines(&value)));
         attributes.into_iter().flatten().map(sanitize).collect()
+    }
+
+    /// One typed identifier.
+    pub fn identifier(
+        &self,
+        kind: contact::IdentifierKind,
+        typed: &str,
+    ) -> Result<Identifier, InvalidIdentifier> {
+        Policy::new(self.center, None).parse(kind, &self.mask(kind.name(), typed))
     }
 
     /// The identifiers by which a contact is found: at least one, strongest first.

@@ -6,11 +6,11 @@ mod block;
 mod bodies;
 pub mod errors;
 mod history;
-mod input;
+pub mod input;
 mod item_search;
 mod merge;
 mod notes;
-mod profile;
+pub mod profile;
 mod responses;
 mod sessions;
 

@@ -143,6 +143,6 @@ async fn edit_contact(
 }
 
 /// A proxy that compresses responses makes their `ETag` weak.
-fn if_match(headers: &HeaderMap) -> Option<u64> {
+pub fn if_match(headers: &HeaderMap) -> Option<u64> {
     headers.get(header::IF_MATCH)?.to_str().ok()?.trim_start_matches("W/").trim_matches('"').parse().ok()
 }

@@ -135,7 +135,7 @@ async fn change(
 }
 
 /// The version in `If-Match`, which may be newer than the one that this node has loaded.
-async fn base(router: &dyn StaffRouter, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
+pub(super) async fn base(router: &dyn StaffRouter, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
     let version = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
     let version: u64 =
         version.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::IfMatchRequired)?;

@@ -1,0 +1,185 @@
+//! Turns rows into edits of `[agent.NAME]`. Pure. The configuration's reader validates the result, but reports
+//! only its first errors, so the mistakes that affect many rows are also checked here.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_editor::Edit;
+use holdfast_spreadsheet::{Cause, Row, RowProblem};
+use serde_json::{Map, Value, json};
+
+use super::json::ImportPasswords;
+use super::plan::{Planned, References, reject_duplicate_names};
+use crate::center::{AGENT_NAME, Agent, Center, SKILL_LEVEL_MAX, StaffRole};
+use crate::limits::{AGENT_CAPACITY_MAX, TITLE_MAX};
+use crate::text::normalize::fold;
+use crate::types::AgentId;
+
+const ROLES: [&str; 4] = ["agent", "supervisor", "admin", "bot"];
+
+/// The keys of an agent that a row can set.
+#[derive(Clone, Default)]
+struct Keys {
+    nick: Option<String>,
+    units: Vec<String>,
+    roles: BTreeSet<String>,
+    queues: BTreeSet<String>,
+    skills: BTreeMap<String, u32>,
+    capacity: Option<u32>,
+    resume_allowance: Option<u32>,
+}
+
+impl Keys {
+    fn of(agent: &Agent) -> Self {
+        let role = |role: &StaffRole| match role {
+            StaffRole::Agent if agent.is_bot => "bot",
+            StaffRole::Agent => "agent",
+            StaffRole::Supervisor => "supervisor",
+            StaffRole::Admin => "admin",
+        };
+        Self {
+            nick: Some(agent.nick.clone()),
+            units: agent.units.clone(),
+            roles: agent.roles.iter().map(role).map(str::to_owned).collect(),
+            queues: agent.queues.iter().cloned().collect(),
+            skills: agent.skills.iter().map(|(skill, level)| (skill.clone(), u32::from(*level))).collect(),
+            capacity: Some(agent.capacity),
+            resume_allowance: Some(agent.resume_allowance),
+        }
+    }
+
+    /// A list replaces the old one, and a column such as `queue.sales` then adds or removes one entry.
+    fn with(mut self, row: &Row) -> Self {
+        let number = |field| row.get(field).and_then(|text| text.parse().ok());
+        self.nick = row.get("nick").map(str::to_owned).or(self.nick);
+        self.units = row.list("units").unwrap_or(self.units);
+        self.capacity = number("capacity").or(self.capacity);
+        self.resume_allowance = number("resume_allowance").or(self.resume_allowance);
+        for (names, list, family) in
+            [(&mut self.roles, "roles", "role."), (&mut self.queues, "queues", "queue.")]
+        {
+            if let Some(listed) = row.list(list) {
+                *names = listed.into_iter().collect();
+            }
+            names.extend(row.family(family).map(|(name, _)| name.to_owned()));
+            names.retain(|name| row.get(&format!("{family}{name}")) != Some("false"));
+        }
+        let listed = row.list("skills");
+        if listed.is_some() {
+            self.skills.clear();
+        }
+        let levels =
+            listed.iter().flatten().filter_map(|skill| skill.split_once(':')).chain(row.family("skill."));
+        self.skills.extend(levels.filter_map(|(skill, level)| Some((skill.to_owned(), level.parse().ok()?))));
+        self.skills.retain(|_, level| *level > 0);
+        self
+    }
+
+    fn values(&self) -> [(&'static str, Value); 7] {
+        [
+            ("nick", json!(self.nick)),
+            ("units", json!(self.units)),
+            ("roles", json!(self.roles)),
+            ("queues", json!(self.queues)),
+            ("capacity", json!(self.capacity)),
+            ("skills", json!(self.skills)),
+            ("resume_allowance", json!(self.resume_allowance)),
+        ]
+    }
+
+    fn check(&self, planned: &mut Planned, center: &Center, references: &mut References) {
+        let row = &mut planned.row;
+        let field = |row: &Row, noun: &str, name: &str| {
+            Some(format!("{noun}.{name}")).filter(|own| row.get(own).is_some()).unwrap_or(format!("{noun}s"))
+        };
+        self.units.iter().for_each(|unit| references.check(row, ("units", "unit"), unit, &center.units));
+        for queue in &self.queues {
+            references.check(row, (field(row, "queue", queue).as_str(), "queue"), queue, &center.queues);
+        }
+        for (skill, level) in &self.skills {
+            let field = field(row, "skill", skill);
+            references.check(row, (&field, "skill"), skill, &center.skills);
+            if *level > u32::from(SKILL_LEVEL_MAX) {
+                let message = format!("the level must be from 1 to {SKILL_LEVEL_MAX}, or 0 for none");
+                row.reject(RowProblem::invalid(Some(&field), &level.to_string(), message));
+            }
+        }
+        for role in self.roles.iter().filter(|role| !ROLES.contains(&role.as_str())) {
+            let problem = RowProblem::new(Some(&field(row, "role", role)), Cause::UnknownName, role);
+            let message = format!("unknown role `{}`; expected {}", problem.value, ROLES.join(", "));
+            row.reject(RowProblem { message, ..problem });
+        }
+        match &self.nick {
+            None => row.reject(RowProblem::new(Some("nick"), Cause::Required, "")),
+            Some(nick) if nick.chars().count() > TITLE_MAX => {
+                planned.reject(Some("nick"), format!("must have at most {TITLE_MAX} characters"));
+            }
+            Some(_) => {}
+        }
+        if self.capacity.is_some_and(|capacity| capacity > AGENT_CAPACITY_MAX) {
+            planned.reject(Some("capacity"), format!("must be at most {AGENT_CAPACITY_MAX}"));
+        }
+    }
+}
+
+impl ImportPasswords {
+    /// Whether an existing agent, or a new one, gets a temporary password.
+    pub(super) fn applies_to(self, existing: Option<&Agent>) -> bool {
+        existing
+            .map_or(self != Self::SingleSignOn, |agent| self == Self::Reset && agent.must_change_password())
+    }
+}
+
+/// Adds the unit and the role that a new agent's row leaves out, so that a preview shows them.
+pub(super) fn fill_defaults(center: &Center, rows: &mut [Planned], unit: &str) {
+    for Planned { row, .. } in rows {
+        if row.get("name").is_some_and(|name| !center.agents.contains_key(&AgentId(fold(name)))) {
+            row.values.entry("units".to_owned()).or_insert_with(|| unit.to_owned());
+            if row.get("role.bot") != Some("true") {
+                row.values.entry("roles".to_owned()).or_insert_with(|| "agent".to_owned());
+            }
+        }
+    }
+}
+
+/// Plans the rows, and returns an edit for each that changes something, with the row's index. `hash` gives the
+/// hash of an agent's temporary password.
+pub(super) fn edits(
+    center: &Center,
+    rows: &mut [Planned],
+    passwords: ImportPasswords,
+    hash: impl Fn(&str) -> String,
+) -> Vec<(usize, Edit)> {
+    reject_duplicate_names(rows);
+    let (mut references, mut edits) = (References::default(), Vec::new());
+    for (index, planned) in rows.iter_mut().enumerate().filter(|(_, planned)| planned.row.is_valid()) {
+        let name = fold(planned.row.get("name").unwrap_or_default());
+        if !AGENT_NAME.allows(&name) {
+            planned.reject(Some("name"), AGENT_NAME.explain(&holdfast_spreadsheet::shorten(&name)));
+            continue;
+        }
+        planned.row.values.insert("name".to_owned(), name.clone());
+        let existing = center.agents.get(&AgentId(name.clone()));
+        let old = existing.map(Keys::of).unwrap_or_default();
+        let new = old.clone().with(&planned.row);
+        new.check(planned, center, &mut references);
+        let differing = new.values().into_iter().zip(old.values()).filter(|(new, old)| new != old);
+        let mut set: Map<String, Value> =
+            differing.map(|((key, value), _)| (key.to_owned(), value)).collect();
+        planned.is_new = existing.is_none();
+        planned.changed = set.keys().filter(|_| existing.is_some()).cloned().collect();
+        let hash = passwords.applies_to(existing).then(|| hash(&name));
+        if let Some(hash) = hash.filter(|hash| existing.is_none_or(|agent| agent.password != *hash)) {
+            set.extend([
+                ("password_hash".to_owned(), json!(hash)),
+                ("temporary_password".to_owned(), json!(true)),
+            ]);
+            planned.changed.extend(existing.map(|_| "password".to_owned()));
+        }
+        if planned.writes() {
+            let edit =
+                Edit { section: "agent".to_owned(), name, create: planned.is_new, set, ..Edit::default() };
+            edits.push((index, edit));
+        }
+    }
+    edits
+}

@@ -1,0 +1,237 @@
+//! Imports contacts. The directory decides each row again, under its locks.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+
+use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
+use holdfast_spreadsheet::{Cause, Row, RowProblem};
+
+use super::Import;
+use super::json::ImportResult;
+use super::plan::{Plan, Planned, References, reject_pair};
+use crate::center::Center;
+use crate::contact::{
+    Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
+    limits,
+};
+use crate::edge::staff::admin::{audit, unavailable};
+use crate::edge::staff::contacts::input::Sanitizer;
+use crate::json::errors::{Code, Problem};
+use crate::shard::api::contacts::DirectoryError;
+use crate::text::normalize::fold;
+use crate::types::{ContactId, MessageId};
+
+/// The most rows of one request.
+pub(super) const BATCH_ROWS: usize = 500;
+/// Rows that are looked up or written at once. It leaves most of the directory to conversations.
+const IN_FLIGHT: usize = 32;
+
+const IDENTIFIERS: [(&str, IdentifierKind); 4] = [
+    ("customer", IdentifierKind::Customer),
+    ("email", IdentifierKind::Email),
+    ("phone", IdentifierKind::Phone),
+    ("mobile", IdentifierKind::Phone),
+];
+
+/// The rows, and for each valid one its index and contact.
+type Checked = (Plan, Vec<(usize, ContactRow)>);
+
+/// Everything that needs no stored contact.
+fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked {
+    let units: Vec<String> = center.units.keys().cloned().collect();
+    let (mut sanitizers, mut references, mut contacts) = (BTreeMap::new(), References::default(), Vec::new());
+    for (index, planned) in rows.iter_mut().enumerate().filter(|(_, planned)| planned.row.is_valid()) {
+        let unit = planned.row.get("unit").map_or_else(|| default_unit.to_owned(), fold);
+        references.check(&mut planned.row, ("unit", "unit"), &unit, &center.units);
+        let Ok(position) = units.binary_search(&unit) else { continue };
+        let sanitizer =
+            sanitizers.entry(position).or_insert_with(|| Sanitizer::new(center, &units[position..=position]));
+        let contact = describe(center, sanitizer, planned, unit);
+        if let Err(error) = contact.create(ContactId([0; 16])) {
+            reject(planned, &error);
+        }
+        contacts.extend(planned.row.is_valid().then_some((index, contact)));
+    }
+    reject_same_person(&mut rows, &contacts);
+    contacts.retain(|(index, _)| rows[*index].row.is_valid());
+    (Plan { version: center.version, rows, ..Plan::default() }, contacts)
+}
+
+/// Normalizes and masks a row's values.
+fn describe(center: &Center, sanitizer: &Sanitizer<'_>, planned: &mut Planned, unit: String) -> ContactRow {
+    let mut identifiers = Vec::new();
+    for (field, kind) in IDENTIFIERS {
+        match planned.row.get(field).map(|typed| sanitizer.identifier(kind, typed)) {
+            Some(Ok(identifier)) => {
+                planned.row.values.insert(field.to_owned(), identifier.value.clone());
+                identifiers.push(identifier);
+            }
+            Some(Err(why)) => planned.reject(Some(field), why.to_string()),
+            None => {}
+        }
+    }
+    identifiers.dedup();
+    let order = &center.contact_rules().identify;
+    identifiers.sort_by_key(|identifier| {
+        order.iter().position(|kind| IdentifierKind::from(*kind) == identifier.kind)
+    });
+    let row = &planned.row;
+    let mut attributes: BTreeMap<String, String> =
+        row.family("attribute.").map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
+    let parts: Vec<&str> =
+        ["first_name", "last_name"].into_iter().filter_map(|field| row.get(field)).collect();
+    let name = row.get("name").map_or_else(|| parts.join(" "), str::to_owned);
+    attributes.extend((!name.is_empty()).then(|| (NAME_ATTRIBUTE.to_owned(), name)));
+    ContactRow { identifiers, attributes: sanitizer.attributes(Some(attributes)), unit }
+}
+
+/// Two rows that share an identifier are the same person, unless a stronger one tells them apart.
+fn reject_same_person(rows: &mut [Planned], contacts: &[(usize, ContactRow)]) {
+    let mut holders: HashMap<(&str, &str), Vec<&(usize, ContactRow)>> = HashMap::new();
+    for entry @ (index, contact) in contacts {
+        for (rank, shared) in contact.identifiers.iter().enumerate() {
+            let stronger = || contact.identifiers[..rank].iter().filter(|own| own.kind != shared.kind);
+            let differs = |own: &Identifier, other: &ContactRow| {
+                other.identifiers.iter().any(|theirs| theirs.kind == own.kind)
+                    && !other.identifiers.contains(own)
+            };
+            let earlier = holders.entry((shared.kind.name(), &shared.value)).or_default();
+            if let Some((other, _)) =
+                earlier.iter().find(|(_, other)| !stronger().any(|own| differs(own, other)))
+            {
+                reject_pair(rows, None, [*other, *index]);
+            }
+            earlier.extend((earlier.len() < limits::CANDIDATES).then_some(entry));
+        }
+    }
+}
+
+fn reject(planned: &mut Planned, error: &ContactError) {
+    match error {
+        ContactError::Ambiguous => planned.row.reject(RowProblem::new(None, Cause::SeveralContacts, "")),
+        ContactError::TooLarge { field: "attributes" | "set", .. } => {
+            let (count, kib) = (limits::ATTRIBUTES, limits::ATTRIBUTE_BYTES >> 10);
+            planned.reject(
+                None,
+                format!("a contact can have at most {count} attributes, of {kib} KiB together"),
+            );
+        }
+        ContactError::TooLarge { .. } => {
+            planned.reject(None, format!("a contact can have at most {} identifiers", limits::IDENTIFIERS));
+        }
+        other => planned.reject(None, other.to_string()),
+    }
+}
+
+/// Compares a row with the contacts that hold its identifiers, and returns the one that it describes.
+fn compare(
+    planned: &mut Planned,
+    mut row: ContactRow,
+    holders: &[Contact],
+) -> Result<Option<ContactId>, ContactError> {
+    let found = row.find(holders)?;
+    // The default unit is for new contacts. An existing one must not become visible in it.
+    if let Some(own) = found
+        .and_then(|contact| contact.survivor().units.first())
+        .filter(|_| planned.row.get("unit").is_none())
+    {
+        row.unit.clone_from(own);
+    }
+    planned.row.values.insert("unit".to_owned(), row.unit.clone());
+    planned.is_new = found.is_none();
+    let Some(contact) = found else { return Ok(None) };
+    if row.update(contact)?.is_some() {
+        let held = contact.attributes();
+        let is_changed = |(field, value): &(&String, &String)| match field.as_str() {
+            "unit" => !contact.is_visible_in(std::slice::from_ref(value)),
+            "name" | "first_name" | "last_name" => {
+                held.get(NAME_ATTRIBUTE) != row.attributes.get(NAME_ATTRIBUTE)
+            }
+            field => match field.strip_prefix("attribute.") {
+                Some(key) => held.get(key) != row.attributes.get(key).or(Some(value)),
+                None => row.identifiers.iter().any(|one| one.value == **value && !contact.holds(one)),
+            },
+        };
+        planned.changed =
+            planned.row.values.iter().filter(is_changed).map(|(field, _)| field.clone()).collect();
+    }
+    Ok(Some(contact.id()))
+}
+
+pub(super) async fn preview(import: &Import, rows: Vec<Planned>, unit: &str) -> Result<Plan, Problem> {
+    let (center, unit) = (import.shared.router.center(), unit.to_owned());
+    let (mut plan, contacts) = import.compute(move || check(&center, rows, &unit)).await?;
+    let reader = Arc::new(import.router.contacts());
+    let look_up = |(index, row): (usize, ContactRow)| {
+        let reader = reader.clone();
+        async move { reader.holders(&row.identifiers).await.map(|holders| (index, row, holders)) }
+    };
+    let (mut found, mut matched) = (stream::iter(contacts).map(look_up).buffered(IN_FLIGHT), BTreeMap::new());
+    while let Some((index, row, holders)) = found.try_next().await.map_err(unavailable)? {
+        match compare(&mut plan.rows[index], row, &holders)
+            .map(|id| id.map(|id| *matched.entry(id).or_insert(index)))
+        {
+            Ok(Some(earlier)) if earlier != index => reject_pair(&mut plan.rows, None, [earlier, index]),
+            Ok(_) => {}
+            Err(error) => reject(&mut plan.rows[index], &error),
+        }
+        // Reads from the embedded store may never have to wait.
+        tokio::task::coop::consume_budget().await;
+    }
+    let event = import.caller.event("contact_import_preview").detail(plan.summary());
+    import.shared.audit_access(&event, true);
+    Ok(plan)
+}
+
+pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<ImportResult, Problem> {
+    let center = import.shared.router.center();
+    // A preview gives every row a unit.
+    let check = move || check(&center, rows.into_iter().map(with_unit).collect(), "");
+    let (mut plan, contacts) = import.compute(check).await?;
+    plan.require_valid()?;
+    let event = import.caller.event("contact_import").detail(format!("{} rows", contacts.len()));
+    let change = import.shared.begin_change(event).await?;
+    let stored = store(import, &mut plan, contacts, key).await;
+    let counts = plan.counts();
+    let detail = format!("{} new, {} existing, {} rejected", counts.new, counts.unchanged, counts.invalid);
+    change.finish(audit::outcome(&stored), stored.is_ok().then_some(detail)).await;
+    stored?;
+    let rejected = plan.rows.into_iter().filter(|planned| !planned.row.is_valid());
+    let rejected = rejected.map(|planned| planned.into_json(&[])).collect();
+    Ok(ImportResult { imported: counts.new + counts.unchanged, rejected, ..ImportResult::default() })
+}
+
+fn with_unit(mut row: Row) -> Planned {
+    if row.get("unit").is_none() {
+        row.reject(RowProblem::new(Some("unit"), Cause::Required, ""));
+    }
+    Planned::new(row)
+}
+
+async fn store(
+    import: &Import,
+    plan: &mut Plan,
+    contacts: Vec<(usize, ContactRow)>,
+    key: &str,
+) -> Result<(), Problem> {
+    let (batch, author) = (import.shared.signer.derive("contact import", &[key]), import.caller.name());
+    let send = |(index, row): (usize, ContactRow)| {
+        let id = MessageId(format!("import-{batch:032x}-{index}"));
+        let written = import.router.change_contact(ChangeRequest {
+            author: author.clone(),
+            id,
+            change: Change::ImportRow(row),
+        });
+        async move { (index, written.await) }
+    };
+    let mut results = stream::iter(contacts).map(send).buffer_unordered(IN_FLIGHT);
+    while let Some((index, written)) = results.next().await {
+        match written {
+            Ok(written) => plan.rows[index].is_new = written.created,
+            Err(DirectoryError::Rejected(ContactError::IdReused)) => return Err(Code::MessageIdReused.into()),
+            Err(DirectoryError::Rejected(error)) => reject(&mut plan.rows[index], &error),
+            Err(DirectoryError::Request(error)) => return Err(error.into()),
+        }
+    }
+    Ok(())
+}

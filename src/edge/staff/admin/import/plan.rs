@@ -1,0 +1,146 @@
+//! What the three kinds of import share: rows with their effect, and the checks of keys and references.
+
+use std::collections::{BTreeMap, HashMap};
+
+use holdfast_spreadsheet::{Cause, Row, RowProblem, SheetColumn};
+
+use super::json::{ImportCounts, ImportRow, ImportStatus};
+use crate::json::errors::{Code, Problem};
+use crate::text::normalize::nearest;
+
+/// Rows with unknown names that get a suggestion. Each compares the name with all defined ones.
+const HINTS_MAX: usize = 200;
+
+/// A row, and what it would do.
+pub(super) struct Planned {
+    pub row: Row,
+    pub is_new: bool,
+    /// The fields that differ from the existing entry.
+    pub changed: Vec<String>,
+}
+
+impl Planned {
+    pub(super) const fn new(row: Row) -> Self {
+        Self { row, is_new: false, changed: Vec::new() }
+    }
+
+    pub(super) const fn status(&self) -> ImportStatus {
+        match (self.row.is_valid(), self.is_new, self.changed.is_empty()) {
+            (false, ..) => ImportStatus::Invalid,
+            (true, true, _) => ImportStatus::New,
+            (true, false, false) => ImportStatus::Changed,
+            (true, false, true) => ImportStatus::Unchanged,
+        }
+    }
+
+    /// Whether importing it stores something.
+    pub(super) const fn writes(&self) -> bool {
+        matches!(self.status(), ImportStatus::New | ImportStatus::Changed)
+    }
+
+    /// Rejects the value of a field, or without a field the row.
+    pub(super) fn reject(&mut self, field: Option<&str>, message: String) {
+        let value = field.and_then(|field| self.row.get(field)).unwrap_or_default();
+        self.row.reject(RowProblem::invalid(field, value, message));
+    }
+
+    pub(super) fn into_json(self, columns: &[SheetColumn]) -> ImportRow {
+        let status = self.status();
+        let Row { number, values, mut problems } = self.row;
+        problems.iter_mut().for_each(|problem| problem.locate(columns));
+        ImportRow { row: number, status, values, changed: self.changed, problems }
+    }
+}
+
+/// The rows of an import, and what concerns all of them.
+#[derive(Default)]
+pub(super) struct Plan {
+    pub version: u64,
+    pub rows: Vec<Planned>,
+    pub errors: Vec<String>,
+    pub warnings: Vec<String>,
+}
+
+impl Plan {
+    pub(super) fn counts(&self) -> ImportCounts {
+        let count = |status| self.rows.iter().filter(|planned| planned.status() == status).count();
+        ImportCounts {
+            new: count(ImportStatus::New),
+            changed: count(ImportStatus::Changed),
+            unchanged: count(ImportStatus::Unchanged),
+            invalid: count(ImportStatus::Invalid),
+        }
+    }
+
+    /// Rejects a request that has an error or an invalid row.
+    pub(super) fn require_valid(&self) -> Result<(), Problem> {
+        let of_row = self.rows.iter().find_map(|Planned { row, .. }| {
+            let problem = row.problems.first()?;
+            let field = problem.field.as_ref().map(|field| format!(", `{field}`")).unwrap_or_default();
+            Some(format!("row {}{field}: {}", row.number, problem.message))
+        });
+        match of_row.as_ref().or(self.errors.first()) {
+            Some(why) => {
+                Err(Problem::field(Code::Malformed, "rows", format!("Nothing was imported: {why}.")))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// For the audit log.
+    pub(super) fn summary(&self) -> String {
+        let ImportCounts { new, changed, unchanged, .. } = self.counts();
+        format!("{new} new, {changed} changed, {unchanged} unchanged")
+    }
+}
+
+/// Rejects two rows that describe the same entry. Neither wins, because nothing says which is right.
+pub(super) fn reject_pair(rows: &mut [Planned], field: Option<&str>, pair: [usize; 2]) {
+    for [own, other] in [pair, [pair[1], pair[0]]] {
+        let other = rows[other].row.number.to_string();
+        if rows[own].row.problems.iter().all(|problem| problem.cause != Cause::Duplicate) {
+            rows[own].row.reject(RowProblem::new(field, Cause::Duplicate, &other));
+        }
+    }
+}
+
+/// Rejects the rows whose `name` has the same key as another's.
+pub(super) fn reject_duplicate_names(rows: &mut [Planned]) {
+    let mut first = HashMap::new();
+    for index in 0..rows.len() {
+        let Some(name) = rows[index].row.get("name").map(crate::text::normalize::fold) else { continue };
+        let earlier = *first.entry(name).or_insert(index);
+        if earlier != index {
+            reject_pair(rows, Some("name"), [earlier, index]);
+        }
+    }
+}
+
+/// Checks that names are defined in the configuration.
+#[derive(Default)]
+pub(super) struct References {
+    hints: usize,
+}
+
+impl References {
+    /// `noun` says what `defined` holds, such as `queue`.
+    pub(super) fn check<T>(
+        &mut self,
+        row: &mut Row,
+        (field, noun): (&str, &str),
+        name: &str,
+        defined: &BTreeMap<String, T>,
+    ) {
+        if defined.contains_key(name) {
+            return;
+        }
+        let mut problem = RowProblem::new(Some(field), Cause::UnknownName, name);
+        self.hints += 1;
+        let meant =
+            (self.hints <= HINTS_MAX).then(|| nearest(name, defined.keys().map(String::as_str))).flatten();
+        let advice =
+            meant.map_or_else(|| "add it first".to_owned(), |meant| format!("did you mean `{meant}`?"));
+        problem.message = format!("unknown {noun} `{}`; {advice}", problem.value);
+        row.reject(problem);
+    }
+}

@@ -1,0 +1,75 @@
+//! Importing contacts through the directory.
+
+use serde_json::{Value, json};
+
+use super::{admin, apply, audit_entries, preview, start, statuses, valid_rows};
+use crate::support::Node;
+
+async fn find(node: &Node, query: &str) -> Vec<Value> {
+    let found = admin(node, "GET", &format!("/v1/contacts?{query}")).send().await.good();
+    found["contacts"].as_array().expect("contacts").clone()
+}
+
+async fn import(node: &Node, key: &str, file: &str) -> (Value, Value) {
+    let shown = preview(node, "contacts", file).await;
+    let applied = apply(node, "contacts", (&shown, key), &valid_rows(&shown)).await.good();
+    (shown, applied)
+}
+
+#[tokio::test]
+async fn contacts_are_added_and_updated_but_never_merged() {
+    let node = start("[unit.other]").await;
+    let file = "Kundennummer;E-Mail;Telefon;Vorname;Nachname;Attribut: Notiz;Einheit\n\
+        =\"007\";Ida@Example.com;030 23125007;Ida;Lang;card 4111 1111 1111 1111;\n\
+        8;;030 23125007;Jo;Lang;;\n;kim@example.com;;Kim;;;\n9;;4,93023E+11;;;;\n;no address;;;;;\n\
+        10;twin@example.com;;;;;\n;TWIN@example.com;;;;;\n11;;;Far;;;other\n12;;;;;;mars\n";
+    let (first, applied) = import(&node, "a", file).await;
+    assert_eq!(
+        statuses(&first),
+        [
+            "2 new",
+            "3 new",
+            "4 new",
+            "5 invalid C scientific_notation",
+            "6 invalid B invalid",
+            "7 invalid duplicate",
+            "8 invalid duplicate",
+            "9 new",
+            "10 invalid G unknown_name",
+        ]
+    );
+    assert_eq!((&applied["imported"], &applied["rejected"]), (&json!(4), &json!([])));
+    assert_eq!(find(&node, "phone=%2B493023125007").await.len(), 2, "a family can share a number");
+    let [ida] = &find(&node, "q=Ida%20Lang").await[..] else { panic!("one contact has the name") };
+    assert_eq!(ida["identifiers"][0]["value"], "007");
+    assert!(ida["identifiers"].as_array().unwrap().iter().all(|identifier| identifier["verified"] == false));
+    assert!(!ida["attributes"]["Notiz"].as_str().unwrap().contains("4111 1111 1111"), "{ida}");
+    assert_eq!(
+        statuses(&preview(&node, "contacts", file).await)[..3],
+        ["2 unchanged", "3 unchanged", "4 unchanged"]
+    );
+
+    let file = "customer,email,name\n007,,Ida Kurz\n8,kim@example.com,\n11,far@example.com,\n";
+    let (second, _) = import(&node, "b", file).await;
+    assert_eq!(statuses(&second), ["2 changed", "3 invalid several_contacts", "4 changed"]);
+    assert_eq!(second["rows"][2]["changed"], json!(["email"]));
+    assert!(find(&node, "customer=11").await.is_empty(), "it stays in its own unit");
+
+    apply(&node, "contacts", (&first, "a"), &valid_rows(&first)).await.good();
+    let [ida] = &find(&node, "email=ida@example.com").await[..] else { panic!("the retry adds no contact") };
+    assert_eq!(ida["attributes"]["name"], "Ida Kurz", "a late retry undoes nothing");
+    assert!(ida["attributes"]["Notiz"].is_string(), "a missing column changes nothing");
+
+    let row = |values: Value| json!({ "row": 2, "values": values });
+    let both =
+        json!({ "rows": [row(json!({ "customer": "8", "email": "kim@example.com", "unit": "demo" }))] });
+    let applied = apply(&node, "contacts", (&second, "c"), &both).await.good();
+    assert_eq!(applied["rejected"][0]["problems"][0]["cause"], "several_contacts");
+    let many = json!({ "rows": vec![row(json!({})); 501] });
+    assert_eq!(apply(&node, "contacts", (&second, "d"), &many).await.code(), "too_large");
+    let entries = json!(audit_entries(&node, "action=contact_import").await).to_string();
+    assert!(
+        entries.contains("4 new, 0 existing, 0 rejected") && !entries.contains("example.com"),
+        "{entries}"
+    );
+}

@@ -1,0 +1,90 @@
+//! `holdfast records convert ucs`, followed by the import.
+
+use std::fs;
+
+use holdfast_records::ucs::session_id;
+use serde_json::{Value, json};
+
+use super::{admin, start};
+use crate::support::Node;
+use crate::support::wait::until;
+
+const COMPACT: &str = include_str!("../../../../admin/records/tests/records/ucs/compact.xml");
+const MODERN: &str = include_str!("../../../../admin/records/tests/records/ucs/modern.xml");
+
+/// The exit code, and the output with the errors.
+async fn records(node: &Node, arguments: &str) -> (Option<i32>, String) {
+    let output = node.command_line(&format!("records {arguments}").split(' ').collect::<Vec<_>>()).await;
+    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+async fn get(node: &Node, path: &str) -> Value {
+    admin(node, "GET", path).send().await.good()
+}
+
+async fn listed(node: &Node, query: &str) -> Vec<Value> {
+    let page = get(node, &format!("/v1/records?{query}")).await;
+    page["records"].as_array().expect("records").iter().map(|record| record["session"].clone()).collect()
+}
+
+#[tokio::test]
+async fn converted_transcripts_appear_in_history_search_contacts_and_reports() {
+    let node = start("").await;
+    let write = |name: &str, text: &str| fs::write(node.scratch().join(name), text).unwrap();
+    fs::create_dir(node.scratch().join("ucs")).unwrap();
+    write("ucs/a.xml", COMPACT);
+    write("ucs/b.xml", &MODERN[..500]);
+    write("agents.csv", "personId;name\n2001;ann\n");
+    let convert = "convert ucs ucs --out archive --service support --agents agents.csv";
+    let (code, output) = records(&node, convert).await;
+    assert!(code == Some(1) && output.contains("ucs/b.xml: it is not well-formed XML"), "{output}");
+    assert!(output.contains("1 converted, 1 failed"), "{output}");
+    assert_eq!(records(&node, "import archive").await.0, Some(0));
+
+    write("ucs/b.xml", MODERN);
+    let (code, output) = records(&node, convert).await;
+    assert!(
+        code == Some(0) && output.contains("Dropped typing notices: 1") && output.contains("2002, 9009"),
+        "{output}"
+    );
+    let (code, output) = records(&node, "import archive").await;
+    assert!(code == Some(0) && output.contains("1 unchanged"), "{output}");
+
+    let [compact, modern] = ["0003BaCOMPACT001", "0007KaMODERN0001"].map(|id| session_id(id).to_string());
+    let years = "from=2017-06-01&to=2022-04-01";
+    assert_eq!(listed(&node, years).await, [json!(modern), json!(compact)]);
+    assert_eq!(listed(&node, &format!("{years}&agent=ann")).await, [json!(compact)]);
+    let transcript =
+        |id: &str| admin(&node, "GET", &format!("/v1/records/{id}/transcript?format=xml")).send();
+    let text = transcript(&compact).await.text;
+    assert!(text.contains("Café voucher") && !text.contains("4111 1111 1111"), "it is masked: {text}");
+    let text = transcript(&modern).await.text;
+    assert!(
+        text.contains("Offer a credit.") && text.contains("bill.pdf") && !text.contains("canary"),
+        "{text}"
+    );
+
+    let contact = &get(&node, "/v1/contacts?email=mia@example.org").await["contacts"][0];
+    assert_eq!(
+        (&contact["names"], &contact["identifiers"][0]["verified"]),
+        (&json!(["Mia Test"]), &json!(false))
+    );
+    let history =
+        get(&node, &format!("/v1/contacts/{}/history", contact["contact_id"].as_str().unwrap())).await;
+    assert!(history.to_string().contains(&compact), "{history}");
+
+    let report =
+        "/v1/statistics?from=2017-06-30&to=2017-07-01&metrics=started,closed,handled,offered,service_level";
+    let totals = until("the report", || async {
+        Some(get(&node, report).await["total"]["metrics"].clone()).filter(|totals| totals["closed"] == 1)
+    });
+    assert_eq!(
+        totals.await,
+        json!({ "started": 1, "closed": 1, "handled": 1, "offered": 0, "service_level": null })
+    );
+    let found = until("the index", || async {
+        let page = admin(&node, "GET", "/v1/records?q=kettle&from=2017-06-01").send().await.json();
+        page["records"][0]["session"].as_str().map(str::to_owned)
+    });
+    assert_eq!(found.await, compact);
+}
