@@ -295,8 +295,14 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
 
 fn may_be_behind(token: &str, shared: &ApiState) -> bool {
     let center = shared.router.center();
-    let is_unexpired = || shared.signer.open(token, shared.runtime.patient()).is_ok();
-    !center.sign_in.is_empty() || center.level >= admin::LEVEL && is_unexpired()
+    let has_other_password = || match shared.signer.open(token, shared.runtime.patient()) {
+        Ok((Claim::Staff { agent, password, .. }, _)) => center
+            .agents
+            .get(&agent)
+            .is_some_and(|known| password != password_mark(known.effective_password())),
+        Ok(_) | Err(_) => false,
+    };
+    !center.sign_in.is_empty() || center.level >= admin::LEVEL && has_other_password()
 }
 
 /// The staff member or integration that a token or API key authenticates. The ops listener uses this too.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::body::Body;
-use axum::http::{HeaderName, HeaderValue, header};
+use axum::http::{HeaderName, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
 use holdfast_audit::{Cursor, Entry, Filter, Outcome, Page, query};
@@ -27,6 +27,11 @@ const DEFAULT_ENTRIES: usize = 100;
 const MAX_ENTRIES: usize = 1_000;
 
 const NEXT_CURSOR: HeaderName = HeaderName::from_static("x-next-cursor");
+
+const CSV_HEADERS: [(HeaderName, &str); 2] = [
+    (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
+    (header::CONTENT_DISPOSITION, "attachment; filename=\"audit.csv\""),
+];
 
 const COLUMNS: [&str; 10] =
     ["at", "actor", "action", "object", "detail", "outcome", "count", "address", "node", "request_id"];
@@ -150,16 +155,13 @@ async fn read_audit_log(
     let Page { entries, next } = shared.audit_change(caller.event("audit_export"), first).await?;
     let start =
         [bom, &lines([COLUMNS.map(String::from)], separator), &lines(cells(entries), separator)].concat();
-    let mut response = match next {
-        Some(next) if is_whole => whole_csv(start, (rows, filter, next), separator).into_response(),
-        Some(next) => ([(NEXT_CURSOR, next.to_string())], start).into_response(),
-        None => start.into_response(),
-    };
-    let headers = response.headers_mut();
-    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-8"));
-    headers
-        .insert(header::CONTENT_DISPOSITION, HeaderValue::from_static("attachment; filename=\"audit.csv\""));
-    Ok(response)
+    Ok(match next {
+        Some(next) if is_whole => {
+            (CSV_HEADERS, whole_csv(start, (rows, filter, next), separator)).into_response()
+        }
+        Some(next) => (CSV_HEADERS, [(NEXT_CURSOR, next.to_string())], start).into_response(),
+        None => (CSV_HEADERS, start).into_response(),
+    })
 }
 
 fn filter(params: &Params) -> Result<Filter, Problem> {

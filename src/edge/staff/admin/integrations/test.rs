@@ -66,19 +66,8 @@ async fn test_integration(
     Path((word, name)): Path<(String, String)>,
 ) -> Result<Json<IntegrationTest>, Problem> {
     let (outbound, log) = shared.outbound.get().zip(shared.audit_log.get()).ok_or(Code::Closing)?;
-    let kind: Kind = serde_json::from_value(word.as_str().into()).map_err(|_| {
-        Problem::field(
-            Code::NotFound,
-            "kind",
-            "The kind must be bot, webhook, mail, channel, push or sign_in.",
-        )
-    })?;
     let center = shared.router.center();
-    if !configured(&center).contains(&(kind, name.as_str())) {
-        let detail = "The active configuration has no such integration, or this node cannot read its secret \
-                      files. Apply a change before you test it.";
-        return Err(Problem::field(Code::NotFound, "name", detail));
-    }
+    let kind = find(&center, &word, &name)?;
     let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
     shared.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);
     let (started, mut findings) = (shared.runtime.monotonic(), Vec::new());
@@ -105,6 +94,23 @@ async fn test_integration(
             .map(|Finding { text, fix }| IntegrationFinding { text, fix })
             .collect(),
     }))
+}
+
+/// The kind of the integration that a path names, if it is configured.
+fn find(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
+    let kind: Kind = serde_json::from_value(word.into()).map_err(|_| {
+        Problem::field(
+            Code::NotFound,
+            "kind",
+            "The kind must be bot, webhook, mail, channel, push or sign_in.",
+        )
+    })?;
+    if !configured(center).contains(&(kind, name)) {
+        let detail = "The active configuration has no such integration, or this node cannot read its secret \
+                      files. Apply a change before you test it.";
+        return Err(Problem::field(Code::NotFound, "name", detail));
+    }
+    Ok(kind)
 }
 
 async fn run(
