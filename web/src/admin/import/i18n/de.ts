@@ -100,10 +100,12 @@ export default {
   "cause.not_a_skill": "„{value}“ muss Fähigkeiten mit Stufe nennen, etwa „german:3, billing:1“.",
   "cause.line_break": "„{value}“ muss in einer Zeile stehen.",
   "cause.extra_cells": "„{value}“ steht in einer Spalte ohne Überschrift. Werte mit Trennzeichen brauchen Anführungszeichen.",
-  "cause.stray_quote": "Auf ein schließendes Anführungszeichen folgt Text. Verdoppeln Sie Anführungszeichen innerhalb eines Werts.",
+  "cause.stray_quote":
+    "Auf ein schließendes Anführungszeichen folgt Text. Verdoppeln Sie Anführungszeichen innerhalb eines Werts.",
   "cause.not_data": "„{value}“ sieht nach einer Summe oder Anmerkung aus. Löschen oder überspringen Sie die Zeile.",
   "cause.duplicate": "Zeile {value} hat denselben Schlüssel.",
-  "cause.several_contacts": "Die Angaben gehören zu mehreren Kontakten. Führen Sie diese zusammen oder korrigieren Sie die Zeile.",
+  "cause.several_contacts":
+    "Die Angaben gehören zu mehreren Kontakten. Führen Sie diese zusammen oder korrigieren Sie die Zeile.",
   "cause.unknown_name": "„{value}“ ist nicht definiert.",
   "cause.invalid": "Ungültig: {message}",
 } satisfies ImportTexts;
