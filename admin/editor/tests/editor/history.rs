@@ -1,0 +1,106 @@
+//! Version rows, conflicts, rollbacks and overwritten changes.
+
+use std::sync::Arc;
+
+use holdfast_core::center::version::{Provenance, VersionRow, VersionSource, text_hash};
+use holdfast_core::center::{Source, parse};
+use holdfast_core::types::Time;
+use holdfast_editor::{Overwrite, Proposal};
+use serde_json::{Value, json};
+
+use crate::{HASH, accepted, agent, center, edit, proposal, review};
+
+#[test]
+fn a_version_row_is_small_and_stops_a_release_that_reads_it_as_a_configuration() {
+    let provenance = Provenance {
+        author: format!("agent:{}", "a".repeat(128)),
+        source: VersionSource::Rollback,
+        note: "“quoted” \"note\" \\ ".repeat(18),
+        request: text_hash("request"),
+    };
+    let row =
+        VersionRow { level: 3, text_hash: text_hash("text"), time: Time(1_800_000_000_000), provenance };
+    let stored = row.write();
+    assert!(stored.len() <= 1_024, "{}", stored.len());
+    assert_eq!(VersionRow::read(stored.as_bytes()), Some(row));
+    let errors =
+        parse(&[Source { name: "configuration", text: &stored }]).expect_err("it is no configuration");
+    assert_eq!(errors[0].key, "needs-a-later-release-of-holdfast");
+    assert_eq!(VersionRow::read(b"needs-a-later-release-of-holdfast = 3\n[privacy]\n"), None);
+    assert_eq!(VersionRow::read(stored.replacen("= 3", "= 4", 1).as_bytes()), None);
+}
+
+#[test]
+fn only_edits_of_the_same_key_conflict() {
+    let base =
+        center(&format!("{}[service.s]\nunit = \"u\"\nqueue = \"q\"\n", agent("ann", "\"agent\"", HASH)));
+    let service = |change: &str, value: Value| json!({ "section": "service", "name": "s", change: value });
+    let theirs = json!([service("set", json!({ "timers.leave_after": "5m" })), { "section": "agent", "name": "ann", "delete": true }]);
+    let current = edit(&base, theirs);
+    for (mine, conflicts) in [
+        (service("set", json!({ "title": "T", "timers.idle_alert_after": "9m" })), false),
+        (service("set", json!({ "timers.leave_after": "5m" })), false),
+        (service("set", json!({ "timers.leave_after": "6m" })), true),
+        (service("set", json!({ "timers": { "idle_alert_after": "9m" } })), true),
+        (service("unset", json!(["timers"])), true),
+        (service("delete", json!(true)), true),
+        (json!({ "section": "agent", "name": "ann", "set": { "nick": "A" } }), true),
+    ] {
+        assert_eq!(
+            proposal(json!([mine])).conflicts(&base, &current).len(),
+            usize::from(conflicts),
+            "{mine}"
+        );
+    }
+}
+
+#[test]
+fn a_rollback_keeps_current_secrets_and_lists_regained_access() {
+    let webhook = |name: &str, url: &str, letter: &str| {
+        format!("[webhook.{name}]\nurl = \"https://{url}\"\nsecret = \"whsec_{}\"\n", letter.repeat(32))
+    };
+    let new_hash = HASH.replace("aGFzaGhhc2g", "bmV3bmV3bmV3");
+    let old = [
+        "# As it was.\n".to_owned(),
+        agent("ann", "\"admin\"", HASH),
+        agent("gone", "\"agent\"", HASH),
+        webhook("moved", "right.example.com/", "a"),
+        webhook("rotated", "example.com/?token=old", "a"),
+    ];
+    let current = [
+        agent("ann", "\"agent\"", &new_hash) + "temporary_password = true\n",
+        webhook("moved", "wrong.example.com/", "b"),
+        webhook("rotated", "example.com/?token=new", "b"),
+    ];
+    let outcome = review(&center(&current.concat()), &Proposal::Rollback(Arc::new(center(&old.concat()))));
+    let regained: Vec<_> =
+        outcome.report.regained_access.iter().map(|access| (access.name.as_str(), access.roles[0])).collect();
+    assert_eq!(regained, [("ann", "admin"), ("gone", "agent")]);
+    let expected = [
+        old[0].clone(),
+        agent("ann", "\"admin\"", &new_hash) + "temporary_password = true\n",
+        old[2].clone(),
+        webhook("moved", "right.example.com/", "b"),
+        current[2].clone(),
+    ];
+    assert_eq!(accepted(outcome).text(), center(&expected.concat()).text());
+}
+
+#[test]
+fn overwritten_changes_are_found_and_reapplied() {
+    let start = center("[tag.a]\n[tag.b]\n[tag.c]\n");
+    let title = |name: &str| json!({ "section": "tag", "name": name, "set": { "title": "T" } });
+    let flow = json!({ "section": "flow", "name": "f", "create": true, "toml": "# Mine.\n[[flow.f]]\nstep = \"s\"\nclose = \"Bye\"" });
+    let console = edit(&start, json!([title("a"), title("b"), title("c"), flow]));
+    let file = Arc::new(center("[tag.a]\n[tag.b]\ntitle = 'T'\n[tag.new]\n"));
+    let overwrite = Overwrite { start: Arc::new(start), console: Arc::new(console), file: file.clone() };
+    let lost: Vec<_> = overwrite.lost().changes.into_iter().map(|change| change.name).collect();
+    assert_eq!(lost, ["f", "a", "c"]);
+
+    let outcome = review(&file, &Proposal::Reapply(overwrite));
+    assert_eq!(outcome.report.warnings[0].path, "tag.c.title");
+    let restored = accepted(outcome);
+    let changed: Vec<_> = file.changes_to(&restored).changes.into_iter().map(|change| change.text).collect();
+    assert_eq!(changed, ["Add flow f", "Set title of tag a to \"T\""]);
+    assert!(restored.text().contains("# Mine."));
+}
