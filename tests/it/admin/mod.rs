@@ -3,7 +3,9 @@
 mod access;
 mod access_export;
 mod audit;
+mod config;
 mod import;
+mod init;
 mod integrations;
 mod passwords;
 mod redaction;

@@ -1,0 +1,294 @@
+//! The configuration routes, their modes, and their interplay with `holdfast apply`.
+
+use futures_util::future::join_all;
+use serde_json::{Value, json};
+
+use super::support::{PASSWORD_HASH, admin, audit_entries, start};
+use crate::support::http::{Answer, Ask, ask};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::{Agent, Node};
+
+const CHANGES: &str = "/v1/admin/config/changes";
+
+async fn get(node: &Node, below: &str) -> Value {
+    admin(node, "GET", &format!("/v1/admin/config{below}")).send().await.good()
+}
+
+async fn send(request: Ask, (base, key): (u64, &str), body: &Value) -> Answer {
+    request.header("If-Match", &base.to_string()).header("Idempotency-Key", key).json(body).send().await
+}
+
+async fn post(node: &Node, below: &str, request: (u64, &str), body: &Value) -> Answer {
+    send(admin(node, "POST", &format!("/v1/admin/config{below}")), request, body).await
+}
+
+fn set(section: &str, name: &str, values: Value) -> Value {
+    json!({ "edits": [{ "section": section, "name": name, "set": values }] })
+}
+
+async fn stored_text(node: &Node) -> String {
+    node.admin("GET", "/v1/config").send().await.text
+}
+
+async fn sign_in(node: &Node, agent: &str, password: &str) -> Answer {
+    let credentials = json!({ "agent": agent, "password": password });
+    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&credentials).send().await
+}
+
+#[tokio::test]
+async fn admins_who_edit_at_once_lose_nothing() {
+    let node = start("").await;
+    let before = stored_text(&node).await;
+    let admins = [Agent::sign_in(&node, "sue").await, Agent::with_token(&node, KEY)];
+    let add_tag = async |number: usize| {
+        let name = format!("t{number}");
+        let (body, mut base) = (json!({ "edits": [{ "section": "tag", "name": name, "create": true }] }), 1);
+        loop {
+            let answer = send(admins[number % 2].ask("POST", CHANGES), (base, &name), &body).await;
+            if answer.status == 200 {
+                return answer.json()["version"].as_u64().expect("a version");
+            }
+            assert_eq!((answer.status, &answer.json()["conflicts"]), (412, &json!([])), "{}", answer.text);
+            base = answer.json()["version"].as_u64().expect("the active version");
+        }
+    };
+    let mut versions = join_all((0..6).map(add_tag)).await;
+    versions.sort_unstable();
+    assert_eq!(versions, [2, 3, 4, 5, 6, 7]);
+    assert_eq!(get(&node, "/tag").await["total"], 6);
+    assert!(stored_text(&node).await.starts_with(before.trim_end()), "comments and order survive");
+
+    let first = json!({ "edits": set("agent", "ann", json!({ "capacity": 2, "nick": "A" }))["edits"], "note": "Fewer chats" });
+    send(admins[0].ask("POST", CHANGES), (7, "first"), &first).await.good();
+    let second = post(&node, "/changes", (7, "second"), &set("agent", "ann", json!({ "capacity": 3 }))).await;
+    let body = second.json();
+    assert_eq!((second.code(), &body["change_count"]), ("version_conflict".into(), &json!(2)));
+    assert_eq!(body["conflicts"][0]["text"], "Change capacity of agent ann from 5 to 2");
+    assert_eq!(body["conflicts"].as_array().map(Vec::len), Some(1));
+
+    let history = get(&node, "/versions?limit=7").await;
+    let newest = &history["versions"][0];
+    assert_eq!(
+        [&newest["author"], &newest["source"], &newest["note"]],
+        ["agent:sue", "console", "Fewer chats"]
+    );
+    let oldest = get(&node, &format!("/versions?cursor={}", history["cursor"].as_str().expect("more"))).await;
+    assert_eq!((&oldest["versions"][0]["source"], &oldest["cursor"]), (&json!("seed"), &Value::Null));
+    let audited = audit_entries(&node, "action=config_change&object=agent:ann").await;
+    assert!(
+        audited.iter().any(|entry| entry["actor"] == "agent:sue" && entry["outcome"] == "done"),
+        "{audited:?}"
+    );
+}
+
+#[tokio::test]
+async fn a_retry_applies_once_also_after_a_restart() {
+    let mut node = start("").await;
+    let body = json!({ "edits": [{ "section": "agent", "name": "ann", "password": "a new password" }] });
+    let answers = join_all((0..3).map(|_| post(&node, "/changes", (1, "once"), &body))).await;
+    assert!(answers.iter().all(|answer| answer.good()["version"] == 2));
+    assert_eq!(answers.iter().filter(|answer| answer.json()["replayed"] == false).count(), 1);
+    sign_in(&node, "ann", "a new password").await.good();
+
+    let reset = json!({ "agents": ["ann", "ben"] });
+    let preview = post(&node, "/password-resets?dry_run=true", (2, "reset"), &reset).await.good();
+    assert_eq!(preview["passwords"], json!([]));
+    let passwords = post(&node, "/password-resets", (2, "reset"), &reset).await.good()["passwords"].clone();
+
+    node.kill();
+    node.start_again().await;
+    assert!(node.log().contains("the initial configuration is ignored"));
+    let retry = post(&node, "/changes", (1, "once"), &body).await.good();
+    assert_eq!((&retry["version"], &retry["replayed"]), (&json!(2), &json!(true)));
+    assert_eq!(post(&node, "/password-resets", (2, "reset"), &reset).await.good()["passwords"], passwords);
+    assert_eq!(post(&node, "/changes", (1, "other"), &body).await.status, 412);
+    assert_eq!(
+        post(&node, "/changes", (1, "once"), &set("agent", "ann", json!({ "nick": "A" }))).await.status,
+        412
+    );
+    assert_eq!(get(&node, "").await["version"], 3);
+    assert_eq!(get(&node, "/agent/ben").await["values"]["temporary_password"], true);
+    sign_in(&node, "ben", passwords[1]["password"].as_str().expect("a password")).await.good();
+    assert_eq!(sign_in(&node, "ann", "a new password").await.status, 401);
+}
+
+#[tokio::test]
+async fn no_response_contains_a_stored_secret() {
+    let secrets = r#"
+[webhook.crm]
+url = "https://crm.example.com/CANARY-path?token=CANARY-query"
+secret = "whsec_CANARYaaCANARYaaCANARYaaCANARYaa"
+# previous_secret = "CANARY-comment"
+[sign_in.company]
+issuer = "https://login.example.com"
+client = "holdfast"
+secret = '''
+CANARY-client'''
+"#;
+    let node = start(secrets).await;
+    let rotate = set("sign_in", "company", json!({ "secret": "CANARY-rotated" }));
+    let remove = json!({ "edits": [{ "section": "webhook", "name": "crm", "delete": true }, { "section": "agent", "name": "ben", "delete": true }] });
+    let invalid = set("webhook", "crm", json!({ "previous_secret": "CANARY-invalid", "events": ["none"] }));
+    let mut answers = vec![
+        post(&node, "/changes?dry_run=true", (1, "a"), &invalid).await,
+        post(&node, "/changes", (1, "b"), &invalid).await,
+        post(&node, "/changes", (1, "c"), &rotate).await,
+        post(&node, "/changes", (1, "c"), &rotate).await,
+        post(&node, "/changes", (2, "d"), &remove).await,
+        post(&node, "/changes", (1, "e"), &rotate).await,
+        post(&node, "/rollback", (3, "f"), &json!({ "version": 1 })).await,
+    ];
+    assert_eq!(
+        answers.iter().map(|answer| answer.status).collect::<Vec<_>>(),
+        [200, 422, 200, 200, 200, 412, 200]
+    );
+    assert_eq!(
+        answers[6].json()["regained_access"],
+        json!([{ "section": "agent", "name": "ben", "roles": ["agent"] }])
+    );
+    let mut paths = Vec::from(["", "/schema", "/versions"].map(String::from));
+    paths.extend((1..=4).map(|version| format!("/versions/{version}")));
+    for section in get(&node, "").await["sections"].as_array().expect("sections") {
+        let path = format!("/{}", section["name"].as_str().expect("a name"));
+        let page = get(&node, &path).await;
+        let names =
+            page["entries"].as_array().expect("entries").iter().filter_map(|entry| entry["name"].as_str());
+        paths.extend(names.filter(|name| !name.is_empty()).map(|name| format!("{path}/{name}")));
+        paths.push(path);
+    }
+    for path in paths {
+        answers.push(admin(&node, "GET", &format!("/v1/admin/config{path}")).send().await);
+        answers[answers.len() - 1].good();
+    }
+    answers.push(admin(&node, "GET", "/v1/admin/audit").send().await);
+    let text = stored_text(&node).await;
+    assert!(
+        text.contains("CANARY-rotated") && text.contains("CANARY-query"),
+        "the rollback keeps the new secret"
+    );
+    let key_hash = text.split("key_sha256 = \"").nth(1).map(|rest| &rest[..64]).expect("a key");
+    for secret in ["CANARY", "$argon2id$v=19$m=1", &PASSWORD_HASH[40..], key_hash] {
+        answers
+            .iter()
+            .for_each(|answer| assert!(!answer.text.contains(secret), "{secret} in {}", answer.text));
+    }
+    assert_eq!(get(&node, "/webhook?q=canary").await["total"], 0);
+}
+
+#[tokio::test]
+async fn bad_requests_are_explained_and_store_nothing() {
+    let node = start("").await;
+    let nick = set("agent", "ann", json!({ "nick": "A" }));
+    let no_admin = json!({ "edits": [{ "section": "agent", "name": "sue", "delete": true }, { "section": "key", "name": "tests", "delete": true }] });
+    let short = json!({ "edits": [{ "section": "agent", "name": "ann", "password": "short" }] });
+    let missing_file = set("service", "sales", json!({ "identity_key": "file:absent" }));
+    for (body, expected) in
+        [(&no_admin, "admin role"), (&short, "8 characters"), (&missing_file, "secret file")]
+    {
+        let preview = post(&node, "/changes?dry_run=true", (1, "k"), body).await.good();
+        assert!(
+            preview["errors"][0]["message"].as_str().is_some_and(|text| text.contains(expected)),
+            "{preview}"
+        );
+        let answer = post(&node, "/changes", (1, "k"), body).await;
+        assert_eq!((answer.code(), &answer.json()["errors"]), ("invalid_config".into(), &preview["errors"]));
+    }
+    for (below, base, body, status) in [
+        ("/changes?dryrun", 1, nick.clone(), 422),
+        ("/changes?dry_run=perhaps", 1, nick.clone(), 422),
+        ("/changes", u64::MAX, nick.clone(), 412),
+        ("/changes", 1, json!({ "edits": nick["edits"], "note": "n".repeat(401) }), 413),
+        ("/rollback", 1, json!({ "version": 0 }), 404),
+        ("/rollback", 1, json!({ "version": u64::MAX }), 404),
+        ("/reapply", 1, json!({ "version": 1 }), 422),
+        ("/password-resets", 1, json!({ "agents": ["nobody"] }), 422),
+    ] {
+        let answer = post(&node, below, (base, "k"), &body).await;
+        assert_eq!(answer.status, status, "{below}: {}", answer.text);
+    }
+    assert_eq!(admin(&node, "POST", CHANGES).json(&nick).send().await.status, 428);
+    for below in ["/nothing", "/agent/nobody", "/versions/2"] {
+        assert_eq!(
+            admin(&node, "GET", &format!("/v1/admin/config{below}")).send().await.status,
+            404,
+            "{below}"
+        );
+    }
+    let unchanged =
+        post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Ann" }))).await.good();
+    assert_eq!(unchanged["applied"], false);
+    assert_eq!(get(&node, "").await["version"], 1);
+}
+
+#[tokio::test]
+async fn apply_warns_of_overwritten_changes_and_of_retention() {
+    let node = start("").await;
+    let keep = "[service.short]\nunit = \"demo\"\nqueue = \"sales\"\nkeep = \"30d\"\n";
+    std::fs::write(node.scratch().join("git.toml"), stored_text(&node).await + keep).expect("written");
+    post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Annie" }))).await.good();
+    let preview =
+        post(&node, "/changes?dry_run=true", (2, "k"), &set("service", "sales", json!({ "keep": "7d" })))
+            .await;
+    assert_eq!(preview.good()["retention"][0]["service"], "sales");
+
+    let warnings = async |command: &str| {
+        String::from_utf8_lossy(&node.command_line(&[command, "git.toml"]).await.stderr).into_owned()
+    };
+    let (diff, apply) = (warnings("diff").await, warnings("apply").await);
+    for expected in ["service.short: keep = \"30d\" deletes about 0", "contacts_keep"] {
+        assert!(diff.contains(expected) && apply.contains(expected), "{diff}\n{apply}");
+    }
+    assert!(apply.contains("2 by key:tests") && apply.contains("Change nick of agent ann"), "{apply}");
+    let applied = get(&node, "/versions/3").await;
+    assert_eq!([&applied["source"], &applied["author"]], ["apply", "key:tests"]);
+    assert_eq!(applied["overwritten"]["changes"][0]["to"], "Annie");
+
+    post(&node, "/reapply", (3, "k"), &json!({ "version": 3 })).await.good();
+    let text = stored_text(&node).await;
+    assert!(text.contains("Annie") && text.contains(keep));
+    std::fs::write(node.scratch().join("git.toml"), text + "# Exported.\n").expect("written");
+    assert!(!warnings("apply").await.contains("overwrote"), "an export has the console's changes");
+}
+
+#[tokio::test]
+async fn the_mode_limits_the_console_but_not_apply() {
+    let start = |mode| Plan::new().set("HOLDFAST_ADMIN__CONSOLE", mode).start();
+    let (read_only, off) = tokio::join!(start("read-only"), start("off"));
+    let nick = set("agent", "ann", json!({ "nick": "A" }));
+    assert_eq!(get(&read_only, "").await["mode"], "read-only");
+    assert_eq!(post(&read_only, "/changes?dry_run=true", (1, "k"), &nick).await.good()["change_count"], 1);
+    for (below, body) in [
+        ("/changes", nick),
+        ("/rollback", json!({ "version": 1 })),
+        ("/password-resets", json!({ "agents": ["ann"] })),
+    ] {
+        assert_eq!(post(&read_only, below, (1, "k"), &body).await.code(), "config_read_only", "{below}");
+    }
+    for path in ["/admin", "/admin/", "/v1/admin/config", "/v1/admin/audit"] {
+        assert_eq!(admin(&off, "GET", path).send().await.status, 404, "{path}");
+    }
+    assert_eq!(off.admin("GET", "/v1/admin/config").send().await.good()["mode"], "off");
+    for node in [read_only, off] {
+        node.admin("PUT", "/v1/config").header("If-Match", "1").text(center()).send().await.good();
+    }
+}
+
+#[tokio::test]
+async fn editing_works_below_level_3_and_can_raise_it() {
+    let node = Plan::new().at_level_2().start().await;
+    let before = get(&node, "").await;
+    let base = before["version"].as_u64().expect("a version");
+    let unit = json!({ "edits": [{ "section": "unit", "name": "new", "create": true, "set": { "title": "New" } }], "note": "Lost" });
+    post(&node, "/changes", (base, "a"), &unit).await.good();
+    assert_eq!([&before["level"], &get(&node, "").await["level"]], [2, 2]);
+    post(&node, "/changes", (base + 1, "b"), &json!({ "edits": [{ "section": "privacy" }] })).await.good();
+    assert_eq!(get(&node, "").await["level"], 3);
+    let history = get(&node, "/versions").await;
+    assert_eq!(
+        (&history["versions"][0]["source"], &history["versions"][1]),
+        (&json!("console"), &json!({ "version": base + 1 }))
+    );
+    assert_eq!(get(&node, &format!("/versions/{}", base + 1)).await["changes"][0]["text"], "Add unit new");
+    post(&node, "/rollback", (base + 2, "c"), &json!({ "version": base })).await.good();
+    assert_eq!(get(&node, "").await["level"], 3, "a level never falls");
+}
