@@ -435,7 +435,7 @@ var $ = document.getElementById("page"), ae = await async function(e, t = {}) {
 				...n ? { Authorization: `Bearer ${n}` } : {},
 				...i
 			},
-			...r === void 0 ? {} : { body: JSON.stringify(r) },
+			body: t.file ?? JSON.stringify(r),
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {

@@ -1187,7 +1187,7 @@ async function ca(e, t = {}) {
 				...n ? { Authorization: `Bearer ${n}` } : {},
 				...i
 			},
-			...r === void 0 ? {} : { body: JSON.stringify(r) },
+			body: t.file ?? JSON.stringify(r),
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {

@@ -1,6 +1,6 @@
-import { Bn as e, Ct as t, Et as n, In as r, Sn as i, ft as a, xn as o } from "./shared.js";
+import { At as e, Dn as t, Dt as n, En as r, Gn as i, Vn as a, gt as o } from "./shared.js";
 // src/admin/i18n.ts
-var s = i({
+var s = t({
 	title: "Administration",
 	"page.import": "Import",
 	"page.audit": "Audit log",
@@ -8,34 +8,34 @@ var s = i({
 	"page.failed": "This page could not be loaded. Reload to try again.",
 	loading: "Loading…",
 	notAdmin: "Only admins can use the console. Ask an admin to give your account the role admin."
-}, { de: () => o(() => import("./admin-de.js"), [], import.meta.url) });
+}, { de: () => r(() => import("./admin-de.js"), [], import.meta.url) });
 // src/admin/parts/Notice.tsx
-function c({ kind: e = "info", children: r }) {
-	return n("div", {
-		class: `admin-notice ${e}`,
-		role: e === "error" ? "alert" : void 0,
-		children: [e !== "info" && n(t, {}), n("div", {
+function c({ kind: t = "info", children: r }) {
+	return e("div", {
+		class: `admin-notice ${t}`,
+		role: t === "error" ? "alert" : void 0,
+		children: [t !== "info" && e(n, {}), e("div", {
 			class: "grow",
 			children: r
 		})]
 	});
 }
 // src/admin/parts/Sheet.tsx
-function l({ title: t, parent: i, actions: o, class: c, children: l }) {
-	let u = r(null);
-	return e(() => {
+function l({ title: t, parent: n, actions: r, class: c, children: l }) {
+	let u = a(null);
+	return i(() => {
 		document.title = `${t} · ${s("title")}`, document.activeElement === document.body && u.current?.focus();
-	}, [t]), n("section", {
+	}, [t]), e("section", {
 		class: `admin-sheet ${c ?? ""}`,
 		"aria-labelledby": "sheet-title",
-		children: [n("header", { children: [
-			i,
-			i && n(a, {
+		children: [e("header", { children: [
+			n,
+			n && e(o, {
 				size: "small",
 				class: "soft",
 				mirror: !0
 			}),
-			n("h1", {
+			e("h1", {
 				id: "sheet-title",
 				ref: u,
 				tabIndex: -1,
@@ -43,8 +43,8 @@ function l({ title: t, parent: i, actions: o, class: c, children: l }) {
 				dir: "auto",
 				children: t
 			}),
-			o
-		] }), n("div", {
+			r
+		] }), e("div", {
 			class: "admin-body",
 			children: l
 		})]

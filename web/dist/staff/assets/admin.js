@@ -1,76 +1,73 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./privacy-PrivacyPage.js","./shared.js","./shared.css","./Sheet.js","./talk.js","./talk.css","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
-import { Bn as e, En as t, Et as n, Hn as r, Kt as i, Nn as a, Tn as o, Wt as s, Xt as c, a as l, c as u, i as d, o as f, r as p, sn as m, xn as h } from "./shared.js";
-import { n as g, r as _, t as v } from "./Sheet.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./requests.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
+import { An as e, At as t, En as n, Gn as r, Jt as i, Rn as a, Xt as o, a as s, c, en as l, fn as u, i as d, jn as f, o as p, qn as m } from "./shared.js";
+import { n as h, r as g, t as _ } from "./Sheet.js";
+import { t as v } from "./Link.js";
 // src/admin/pages.ts
-var y = [{
-	name: "privacy",
-	title: "page.privacy",
-	load: () => h(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([0,1,2,3,4,5,6,7]), import.meta.url)
-}];
-function b({ to: e, children: t, ...r }) {
-	return n("a", {
-		...r,
-		href: `?${new URLSearchParams(e)}`,
-		onClick: (t) => {
-			t.ctrlKey || t.metaKey || t.shiftKey || (t.preventDefault(), function(e) {
-				let t = Object.fromEntries(Object.keys(d.peek()).map((e) => [e, ""]));
-				p({
-					...t,
-					...e
-				}, { step: !0 });
-			}(e));
-		},
-		children: t
-	});
-}
+var y = [
+	{
+		name: "import",
+		title: "page.import",
+		load: () => n(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6]), import.meta.url)
+	},
+	{
+		name: "audit",
+		title: "page.audit",
+		load: () => n(() => import("./audit-AuditPage.js"), __vite__mapDeps([7,1,2,3,8,4,9]), import.meta.url)
+	},
+	{
+		name: "privacy",
+		title: "page.privacy",
+		load: () => n(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([10,1,2,3,5,4,11,12]), import.meta.url)
+	}
+];
 // src/admin/shell/Lazy.tsx
-function x({ page: r }) {
-	let i = t(null);
-	e(() => {
+function b({ page: n }) {
+	let i = f(null);
+	r(() => {
 		(async () => {
-			let e = await r.load();
-			await o(navigator.languages, m), i.value = e;
+			let t = await n.load();
+			await e(navigator.languages, u), i.value = t;
 		})().catch(() => i.value = "failed");
-	}, [r]);
+	}, [n]);
 	let { value: a } = i;
-	return a && a !== "failed" ? n(a.default, {}) : n(v, {
-		title: _(r.title),
-		children: a ? n(g, {
+	return a && a !== "failed" ? t(a.default, {}) : t(_, {
+		title: g(n.title),
+		children: a ? t(h, {
 			kind: "error",
-			children: _("page.failed")
-		}) : n("p", {
+			children: g("page.failed")
+		}) : t("p", {
 			class: "soft",
-			children: _("loading")
+			children: g("loading")
 		})
 	});
 }
-function S({ who: t }) {
-	let r = a(() => new l(t, {
-		store: new c("sessionStorage", "holdfast.admin."),
+function x({ who: e }) {
+	let n = a(() => new s(e, {
+		store: new l("sessionStorage", "holdfast.admin."),
 		onFrame() {}
 	}), []);
-	e(() => (r.start(), () => r.stop()), []);
-	let i = y.find(({ name: e }) => e === d.value.page);
-	return n(u, {
+	r(() => (n.start(), () => n.stop()), []);
+	let o = y.find(({ name: e }) => e === d.value.page);
+	return t(c, {
 		page: "admin",
-		socket: r,
-		children: n("main", {
+		socket: n,
+		children: t("main", {
 			class: "admin",
-			children: [n("nav", {
+			children: [t("nav", {
 				class: "admin-nav",
-				"aria-label": _("title"),
-				children: n("ul", { children: y.map(({ name: e, title: t }) => n("li", { children: n(b, {
+				"aria-label": g("title"),
+				children: t("ul", { children: y.map(({ name: e, title: n }) => t("li", { children: t(v, {
 					to: { page: e },
-					"aria-current": e === i?.name ? "page" : void 0,
-					children: _(t)
+					"aria-current": e === o?.name ? "page" : void 0,
+					children: g(n)
 				}) }, e)) })
-			}), n("div", {
+			}), t("div", {
 				class: "admin-work",
-				children: s.value && i ? n(x, { page: i }, i.name) : n(v, {
-					title: _("title"),
-					children: !s.value && n(g, {
+				children: i.value && o ? t(b, { page: o }, o.name) : t(_, {
+					title: g("title"),
+					children: !i.value && t(h, {
 						kind: "error",
-						children: _("notAdmin")
+						children: g("notAdmin")
 					})
 				})
 			})]
@@ -78,12 +75,12 @@ function S({ who: t }) {
 	});
 }
 // src/admin/main.tsx
-var C = document.getElementById("page");
-await o(navigator.languages, m), C && r(n(
+var S = document.getElementById("page");
+await e(navigator.languages, u), S && m(t(
 	// src/admin/shell/Console.tsx
 	function() {
-		let e = i.value;
-		return e ? n(S, { who: e }, e.agent) : n(f, {});
+		let e = o.value;
+		return e ? t(x, { who: e }, e.agent) : t(p, {});
 	},
 	{}
-), C);
+), S);

@@ -1,6 +1,6 @@
-import { $t as e, An as t, D as n, Et as r, Mn as i, Pt as a, Sn as o, Xt as s, d as c, i as l, jt as u, pn as d, xn as f } from "./shared.js";
+import { At as e, Dn as t, En as n, Fn as r, Ft as i, Ln as a, Rt as o, d as s, en as c, i as l, in as u, j as d, vn as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = o({
+var p = t({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -194,7 +194,7 @@ var p = o({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => f(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => n(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -211,10 +211,10 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: l, nameOf: u }) {
-	let d = c(o).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = s(o).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = c([
+		let o = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = s([
 			e.nick,
 			e.queue,
 			e.service,
@@ -251,7 +251,7 @@ var b = [
 	300,
 	600,
 	1800
-], x = new s("localStorage", "holdfast.watch."), S = i(x.get("limit") ?? 120), C = t(() => {
+], x = new c("localStorage", "holdfast.watch."), S = a(x.get("limit") ?? 120), C = r(() => {
 	let e = Number(l.value.limit);
 	return e > 0 ? e : S.value;
 });
@@ -264,7 +264,7 @@ function T(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((n.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((d.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
 		part: Math.min(1, t / C.value),
@@ -290,71 +290,71 @@ function O(e, t, n) {
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
 var k = class {
-	constructor(t) {
-		e(this, "trend", i({})), e(this, "store", void 0), this.store = t, this.trend.value = t.get("trend") ?? {};
+	constructor(e) {
+		u(this, "trend", a({})), u(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: e, trend: t }) {
-	let { queues: i, agents: o, open: s, more: c } = e, l = i.reduce((e, t) => e + t.waiting, 0), u = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = T(u?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = i.map(({ queue: e }) => O(t, e, n.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return r("dl", {
+function A({ board: t, trend: n }) {
+	let { queues: r, agents: i, open: a, more: s } = t, c = r.reduce((e, t) => e + t.waiting, 0), l = r.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], u = T(l?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = r.map(({ queue: e }) => O(n, e, d.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return e("dl", {
 		class: "card tiles",
 		children: [
-			r(j, {
+			e(j, {
 				name: p("tile.line"),
-				value: String(l),
+				value: String(c),
 				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
 			}),
-			r(j, {
+			e(j, {
 				name: p("tile.longest"),
-				value: u ? d(f.seconds) : "–",
-				more: u ? p("tile.where", {
-					queue: a(u.queue),
-					time: d(C.value)
+				value: l ? f(u.seconds) : "–",
+				more: l ? p("tile.where", {
+					queue: o(l.queue),
+					time: f(C.value)
 				}) : p("tile.nobody"),
-				heat: f.heat
+				heat: u.heat
 			}),
-			r(j, {
+			e(j, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
-				heat: l > 0 && h.length === 0 ? "hot" : ""
+				heat: c > 0 && h.length === 0 ? "hot" : ""
 			}),
-			r(j, {
+			e(j, {
 				name: p("tile.open"),
-				value: String(s.length + c.open),
+				value: String(a.length + s.open),
 				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
-function j({ name: e, value: t, more: n, heat: i = "" }) {
-	return r("div", {
+function j({ name: t, value: n, more: r, heat: i = "" }) {
+	return e("div", {
 		class: `tile ${i}`,
 		children: [
-			r("dt", { children: e }),
-			r("dd", {
+			e("dt", { children: t }),
+			e("dd", {
 				class: "figure",
-				children: t
+				children: n
 			}),
-			r("dd", { children: n })
+			e("dd", { children: r })
 		]
 	});
 }
 // src/watch/board/unit.ts
 function M(e, t) {
-	let n = u.value;
+	let n = i.value;
 	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
 		...e,
 		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => a.has(e)),
-		waiting: e.waiting.filter(o),
-		open: e.open.filter(o),
+		agents: e.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: e.waiting.filter(s),
+		open: e.open.filter(s),
 		today: e.today && {
 			...e.today,
 			queues: e.today.queues.filter(({ queue: e }) => r.has(e))

@@ -1,27 +1,27 @@
-import { A as e, An as t, At as n, B as r, Bn as i, C as a, Cn as o, Ct as s, D as c, En as l, Et as u, F as d, Fn as f, G as p, Gt as m, In as h, It as g, L as _, Ln as v, Mn as y, Mt as ee, Nn as te, Pn as ne, Q as re, Rn as ie, S as b, Sn as ae, U as x, Un as oe, Ut as S, V as C, Vn as w, W as se, Wt as ce, Z as le, _n as ue, an as T, ct as de, dn as et, dt as tt, en as nt, g as rt, gt as E, h as D, hn as it, j as O, jt as at, kt as k, lt as ot, m as st, mn as A, qt as j, rn as ct, wt as lt, x as M, xn as ut, yn as dt, z as en } from "./shared.js";
-import { A as N, D as P, E as tn, b as nn, d as rn, f as an, h as on, l as sn, o as cn, p as ln, s as un, u as dn } from "./talk.js";
+import { At as e, Bn as t, Bt as n, C as r, Dn as i, Dt as a, En as o, F as s, Fn as c, Ft as l, G as u, Gn as d, Hn as f, It as p, J as m, Jn as h, Jt as g, Kn as _, Ln as ee, Nt as v, On as y, Ot as te, P as b, Pt as ne, Rn as x, S, Sn as re, T as C, U as ie, Un as ae, V as w, Vn as T, W as oe, Y as se, Yt as ce, Zt as le, an as ue, bn as de, bt as et, cn as tt, ft as nt, g as rt, gn as it, h as at, ht as ot, j as E, jn as D, m as st, nt as ct, pt as lt, q as O, qt as k, tt as ut, un as A, w as dt, wn as en, x as j, yn as M, z as tn, zn as nn } from "./shared.js";
+import { E as rn, b as an, d as on, f as sn, h as cn, l as ln, o as un, p as dn, s as er, u as tr } from "./talk.js";
 // src/channels/Badge.tsx
-var er = new Map([
-	["whatsapp", de],
-	["twilio", E],
-	["smpp", E],
-	["telegram", ot],
-	["instagram", en]
+var nr = new Map([
+	["whatsapp", nt],
+	["twilio", et],
+	["smpp", et],
+	["telegram", lt],
+	["instagram", ie]
 ]);
-function tr({ channel: e, ...t }) {
-	let n = e ? er.get(k(e)?.kind) ?? _ : lt;
-	return u(n, { ...t });
+function rr({ channel: t, ...n }) {
+	let r = t ? nr.get(v(t)?.kind) ?? w : te;
+	return e(r, { ...n });
 }
-function nr({ channel: e, bare: t }) {
-	if (!e) return null;
-	let r = n(e);
-	return u("span", {
+function ir({ channel: t, bare: n }) {
+	if (!t) return null;
+	let r = ne(t);
+	return e("span", {
 		class: "channel-badge",
 		title: r,
-		children: [!t && u(tr, {
-			channel: e,
+		children: [!n && e(rr, {
+			channel: t,
 			size: "small"
-		}), u("span", {
+		}), e("span", {
 			class: "cut",
 			dir: "auto",
 			children: r
@@ -29,63 +29,63 @@ function nr({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var F = (e) => e.filter((e) => e?.trim()).join("\n");
-function I(e, t, n) {
+var N = (e) => e.filter((e) => e?.trim()).join("\n");
+function P(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return rr(t, n) ? null : {
+		case "time": return ar(t, n) ? null : {
 			kind: "menu",
-			text: F([N(e, t), ar(t.items)])
+			text: N([rn(e, t), F(t.items)])
 		};
-		case "cards": return ir(t, n) ? null : {
+		case "cards": return or(t, n) ? null : {
 			kind: "cards",
-			text: or(N(e, t), t)
+			text: sr(rn(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : L(e, r);
-		case "media": return r.file || sr(r.url) && n.files.length > 0 ? null : L(e, r);
+		case "link": return n.link && r.url ? null : I(e, r);
+		case "media": return r.file || cr(r.url) && n.files.length > 0 ? null : I(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function rr({ type: e, items: t, multiple: n }, r) {
+function ar({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function ir({ items: e }, { cards: t }) {
+function or({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function ar(e, t = 1) {
-	return F(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function F(e, t = 1) {
+	return N(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function or(e, { items: t }) {
+function sr(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, F([
+		return n += a.length, N([
 			e,
 			t,
 			r,
 			...o,
-			ar(a, n - a.length)
+			F(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function L(e, { title: t, text: n, url: r }) {
+function I(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: F([e, ...[
+		text: N([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var sr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), R = {
+var cr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), L = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -195,52 +195,52 @@ var sr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), R = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, z = ae(R, { de: () => ut(() => import("./channels-de.js"), [], import.meta.url) });
+}, R = i(L, { de: () => o(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function cr(e, t) {
+function lr(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/sms.ts
-var lr = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, B = /[\f^{}\\[~\]|€]/, ur = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function dr(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !lr.test(e) && !B.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => B.test(e)).length);
+var ur = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, z = /[\f^{}\\[~\]|€]/, dr = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function ei(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ur.test(e) && !z.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => z.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of ur(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of dr(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var V = (e) => e === "twilio" || e === "smpp";
+var B = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ei({ obstacle: t, onTemplate: n }) {
+function ti({ obstacle: t, onTemplate: n }) {
 	let r = t === "optedOut";
-	return u("div", {
+	return e("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			u(r ? s : x, {}),
-			u("p", { children: r ? z("closed.optedOut") : u(w, { children: [
-				u("b", { children: z(`closed.${t}`) }),
+			e(r ? a : O, {}),
+			e("p", { children: r ? R("closed.optedOut") : e(_, { children: [
+				e("b", { children: R(`closed.${t}`) }),
 				" ",
-				z(n ? "closed.useTemplate" : "closed.wait")
+				R(n ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!r && n && u(e, {
+			!r && n && e(b, {
 				small: !0,
 				onClick: n,
-				children: z("template.choose")
+				children: R("template.choose")
 			})
 		]
 	});
 }
-function ti({ channel: e, text: t, content: n }) {
-	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, l = s && function(e, t) {
+function ni({ channel: t, text: n, content: r }) {
+	let { window: i, quota: a, kind: o, capabilities: s } = t, c = i?.closes_at, l = c && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -252,272 +252,272 @@ function ti({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(s, c.value);
-	return u("p", {
+	}(c, E.value);
+	return e("p", {
 		class: "channel-status",
 		children: [
-			s && l && u("span", {
+			c && l && e("span", {
 				class: l.unit === "minutes" ? "running-out" : "",
-				title: A(s),
-				children: z(`window.${l.unit}`, { count: l.count })
+				title: M(c),
+				children: R(`window.${l.unit}`, { count: l.count })
 			}),
-			i && u("span", {
-				class: i.left <= 1 ? "running-out" : "",
-				children: z("window.quota", i)
+			a && e("span", {
+				class: a.left <= 1 ? "running-out" : "",
+				children: R("window.quota", a)
 			}),
-			V(a) && u(H, { text: (o && I(t, n, o)?.text) ?? t })
+			B(o) && e(V, { text: (s && P(n, r, s)?.text) ?? n })
 		]
 	});
 }
-function H({ text: e }) {
-	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = dr(e.trim());
-	return u(w, { children: [u("span", { children: z("sms.segments", { count: t }) }), n && u("span", { children: z("sms.ucs2", { character: o(function(e) {
+function V({ text: t }) {
+	if (!t.trim()) return null;
+	let { segments: n, forcesUcs2: r } = ei(t.trim());
+	return e(_, { children: [e("span", { children: R("sms.segments", { count: n }) }), r && e("span", { children: R("sms.ucs2", { character: y(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
-	}(n)) }) })] });
+	}(r)) }) })] });
 }
-function ni({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let i = e && I(t, n, e);
-	return u(w, { children: [i && u("figure", {
+function ri({ channel: { capabilities: t }, text: n, content: r, hasFile: i }) {
+	let a = t && P(n, r, t);
+	return e(_, { children: [a && e("figure", {
 		class: "channel-preview",
-		children: [u("figcaption", { children: z(`fallback.${i.kind}`) }), u("p", {
+		children: [e("figcaption", { children: R(`fallback.${a.kind}`) }), e("p", {
 			dir: "auto",
 			tabIndex: 0,
-			children: i.text
+			children: a.text
 		})]
-	}), r && e?.files.length === 0 && u("p", {
+	}), i && t?.files.length === 0 && e("p", {
 		class: "channel-status",
-		children: z("fallback.file")
+		children: R("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var U = /\{\{\s*(\d+)\s*\}\}/g, ri = (e) => Math.max(0, ...Array.from(e.matchAll(U), ([, e]) => Number(e))), ii = (e, t) => e.replace(U, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), W = (e) => ({
+var H = /\{\{\s*(\d+)\s*\}\}/g, ii = (e) => Math.max(0, ...Array.from(e.matchAll(H), ([, e]) => Number(e))), ai = (e, t) => e.replace(H, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), U = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function G({ templates: e }) {
-	let t = l(""), n = l({}), r = e.find((e) => e.key === t.value) ?? e[0];
-	if (!r) return null;
-	let i = (e) => `${r.key} ${e}`, a = r.values.map((e, t) => n.value[i(t)] ?? e);
-	return u(w, { children: [
-		u(O, {
+function W({ templates: t }) {
+	let n = D(""), r = D({}), i = t.find((e) => e.key === n.value) ?? t[0];
+	if (!i) return null;
+	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => r.value[a(t)] ?? e);
+	return e(_, { children: [
+		e(s, {
 			name: "template",
-			label: z("template.open"),
-			value: r.key,
-			choices: e.map((e) => ({
+			label: R("template.open"),
+			value: i.key,
+			choices: t.map((e) => ({
 				value: e.key,
-				label: `${T(e.key)} (${it(e.language.replace("_", "-"))})`
+				label: `${A(e.key)} (${de(e.language.replace("_", "-"))})`
 			})),
-			onChange: ({ currentTarget: e }) => t.value = e.value
+			onChange: ({ currentTarget: e }) => n.value = e.value
 		}),
-		a.map((e, t) => u(O, {
+		o.map((t, n) => e(s, {
 			name: "value",
-			label: z("template.value", { number: t + 1 }),
-			value: e,
+			label: R("template.value", { number: n + 1 }),
+			value: t,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => n.value = {
-				...n.value,
-				[i(t)]: e.value
+			onInput: ({ currentTarget: e }) => r.value = {
+				...r.value,
+				[a(n)]: e.value
 			}
-		}, i(t))),
-		u("figure", {
+		}, a(n))),
+		e("figure", {
 			class: "channel-preview",
-			children: [u("figcaption", { children: z("template.preview") }), u("p", {
+			children: [e("figcaption", { children: R("template.preview") }), e("p", {
 				dir: "auto",
-				children: ii(r.text, a)
+				children: ai(i.text, o)
 			})]
 		})
 	] });
 }
-function ai({ templates: e, onSend: t, onClose: n }) {
-	return u(P, {
-		title: z("template.title"),
-		action: z("template.send"),
+function oi({ templates: t, onSend: n, onClose: r }) {
+	return e(C, {
+		title: R("template.title"),
+		action: R("template.send"),
 		onSubmit: (e) => {
-			t(W(e)), n();
+			n(U(e)), r();
 		},
-		onClose: n,
-		children: u(G, { templates: e })
+		onClose: r,
+		children: e(W, { templates: t })
 	});
 }
 // src/channels/contact/Block.tsx
-var oi = [
+var si = [
 	1,
 	7,
 	30,
 	90,
 	365
-], si = 7;
-function ci({ session: t, name: n, isOnChannel: r, revision: i }) {
-	let a = { session: t }, s = b(() => S("GET /v1/sessions/{session}/block", { path: a }), t, i), c = l(!1), { busy: f, error: p, run: m } = M(), h = (e) => m(async () => {
+], ci = 7;
+function li({ session: t, name: n, isOnChannel: r, revision: i }) {
+	let a = { session: t }, o = S(() => k("GET /v1/sessions/{session}/block", { path: a }), t, i), s = D(!1), { busy: c, error: l, run: u } = j(), d = (e) => u(async () => {
 		let t = await e();
-		s.cancel(), s.data.value = t, c.value = !1;
-	}), g = (e) => () => {
-		p.value = "", c.value = e;
-	}, _ = (e) => h(() => j("PUT /v1/sessions/{session}/block", {
+		o.cancel(), o.data.value = t, s.value = !1;
+	}), f = (e) => () => {
+		l.value = "", s.value = e;
+	}, p = (e) => d(() => le("PUT /v1/sessions/{session}/block", {
 		path: a,
 		body: { for: `${e.get("days")}d` }
-	})), v = () => h(() => j("DELETE /v1/sessions/{session}/block", { path: a }));
-	if (!s.data.value) return null;
-	let { until: y } = s.data.value;
-	return u(w, { children: [u("div", {
-		class: y ? "block-control blocked" : "block-control",
-		children: [y && u("span", {
+	})), m = () => d(() => le("DELETE /v1/sessions/{session}/block", { path: a }));
+	if (!o.data.value) return null;
+	let { until: h } = o.data.value;
+	return e(_, { children: [e("div", {
+		class: h ? "block-control blocked" : "block-control",
+		children: [h && e("span", {
 			class: "grow",
-			title: A(y),
-			children: z("block.until", { time: et(y) })
-		}), u(e, {
+			title: M(h),
+			children: R("block.until", { time: it(h) })
+		}), e(b, {
 			small: !0,
-			...y ? {} : { icon: d },
-			onClick: y ? v : g(!0),
-			children: z(y ? "block.lift" : "block.open")
+			...h ? {} : { icon: tn },
+			onClick: h ? m : f(!0),
+			children: R(h ? "block.lift" : "block.open")
 		})]
-	}), c.value ? u(P, {
-		title: z("block.title", { name: o(n) }),
-		action: z("block.open"),
-		disabled: f.value,
-		error: p.value,
-		onSubmit: _,
-		onClose: g(!1),
-		children: [u("p", { children: z(r ? "block.channel" : "block.web") }), u(li, {})]
-	}) : u(tn, { text: p.value })] });
+	}), s.value ? e(C, {
+		title: R("block.title", { name: y(n) }),
+		action: R("block.open"),
+		disabled: c.value,
+		error: l.value,
+		onSubmit: p,
+		onClose: f(!1),
+		children: [e("p", { children: R(r ? "block.channel" : "block.web") }), e(ui, {})]
+	}) : e(dt, { text: l.value })] });
 }
-function li() {
-	let e = l(String(si));
-	return u(O, {
+function ui() {
+	let t = D(String(ci));
+	return e(s, {
 		name: "days",
-		label: z("block.for"),
-		value: e.value,
-		choices: oi.map((e) => ({
+		label: R("block.for"),
+		value: t.value,
+		choices: si.map((e) => ({
 			value: String(e),
-			label: z("block.days", { count: e })
+			label: R("block.days", { count: e })
 		})),
-		onChange: ({ currentTarget: t }) => e.value = t.value
+		onChange: ({ currentTarget: e }) => t.value = e.value
 	});
 }
 // src/channels/contact/recipient.ts
-var K = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, q = (e = [], t) => e.filter((e) => e.can_start || K(e, t));
-function ui(e, t) {
+var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, K = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
+function di(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return K(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var J = ({ kind: e }) => e === "whatsapp" || V(e), di = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => J(e) && ui(e, t)) ?? e.find((e) => K(e, t)) ?? e.find(J) ?? e[0];
+var q = ({ kind: e }) => e === "whatsapp" || B(e), ea = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && di(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(q) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function ea({ recipient: t, onOpen: n }) {
-	return !ee() || q(at.value?.channels, t).length === 0 ? null : u(e, {
+function ta({ recipient: t, onOpen: n }) {
+	return !p() || K(l.value?.channels, t).length === 0 ? null : e(b, {
 		small: !0,
-		icon: _,
+		icon: w,
 		onClick: () => n(t),
-		children: z("new.title")
+		children: R("new.title")
 	});
 }
-function ta(e) {
-	return e.code === "session_open" ? z("new.open") : e.code === "not_allowed" && e.field === "to" ? z("new.blocked") : a(e);
+function na(e) {
+	return e.code === "session_open" ? R("new.open") : e.code === "not_allowed" && e.field === "to" ? R("new.blocked") : r(e);
 }
-function na({ recipient: e, onStarted: t, onClose: r }) {
-	let { busy: i, error: a, run: o } = M(ta), s = q(at.value?.channels, e), c = l(""), d = l({}), f = l(e.name === "Customer" ? "" : e.name), p = l(""), m = h({
+function ra({ recipient: t, onStarted: n, onClose: r }) {
+	let { busy: i, error: a, run: o } = j(na), c = K(l.value?.channels, t), u = D(""), d = D({}), f = D(t.name === "Customer" ? "" : t.name), p = D(""), m = T({
 		body: "",
 		key: ""
-	}), g = s.find((e) => e.channel === c.value) ?? di(s, e);
-	return g ? u(P, {
-		title: z("new.title"),
-		action: z("new.send"),
+	}), h = c.find((e) => e.channel === u.value) ?? ea(c, t);
+	return h ? e(C, {
+		title: R("new.title"),
+		action: R("new.send"),
 		disabled: i.value,
 		error: a.value,
 		onSubmit: async (e) => {
-			let n = e.has("template") ? W(e) : { text: p.value.trim() }, i = {
-				channel: g.channel,
+			let t = e.has("template") ? U(e) : { text: p.value.trim() }, i = {
+				channel: h.channel,
 				to: String(e.get("to")),
 				nick: f.value.trim(),
-				...n
+				...t
 			};
 			m.current.body !== JSON.stringify(i) && (m.current = {
 				body: JSON.stringify(i),
-				key: ct()
+				key: tt()
 			}), await o(async () => {
-				let { session: e } = await S("POST /v1/sessions", {
+				let { session: e } = await k("POST /v1/sessions", {
 					header: { "Idempotency-Key": m.current.key },
 					body: i
 				});
-				r(), t(e);
+				r(), n(e);
 			});
 		},
 		onClose: r,
 		children: [
-			u(O, {
-				label: z("new.channel"),
-				value: g.channel,
-				choices: s.map((e) => ({
+			e(s, {
+				label: R("new.channel"),
+				value: h.channel,
+				choices: c.map((e) => ({
 					value: e.channel,
-					label: n(e.channel)
+					label: ne(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					c.value = e.value, a.value = "";
+					u.value = e.value, a.value = "";
 				}
 			}),
-			u(O, {
+			e(s, {
 				name: "to",
-				label: z(J(g) ? "new.phone" : "new.address"),
-				value: d.value[g.channel] ?? ui(g, e),
+				label: R(q(h) ? "new.phone" : "new.address"),
+				value: d.value[h.channel] ?? di(h, t),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => d.value = {
 					...d.value,
-					[g.channel]: e.value
+					[h.channel]: e.value
 				}
 			}),
-			u(O, {
-				label: z("new.name"),
-				hint: z("new.optional"),
+			e(s, {
+				label: R("new.name"),
+				hint: R("new.optional"),
 				value: f.value,
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => f.value = e.value
 			}),
-			u(ia, {
-				channel: g,
+			e(aa, {
+				channel: h,
 				name: f.value.trim(),
 				text: p.value,
 				onText: (e) => p.value = e
-			}, g.channel)
+			}, h.channel)
 		]
 	}) : null;
 }
-var ra = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
+var ia = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: ri(n.text) }, (n, r) => function(e, t) {
+	values: Array.from({ length: ii(n.text) }, (n, r) => function(e, t) {
 		let n = e.split(/\{\{\s*nick\s*\}\}/);
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function ia({ channel: e, name: t, text: n, onText: r }) {
-	let i = e.templates.length > 0, a = l(i && e.has_window);
-	return u(w, { children: [i && u("fieldset", {
+function aa({ channel: t, name: n, text: r, onText: i }) {
+	let a = t.templates.length > 0, o = D(a && t.has_window);
+	return e(_, { children: [a && e("fieldset", {
 		class: "switch first-message",
-		children: [u("legend", {
+		children: [e("legend", {
 			class: "unseen",
-			children: z("new.kind")
-		}), [!0, !1].map((e) => u("label", { children: [u("input", {
+			children: R("new.kind")
+		}), [!0, !1].map((t) => e("label", { children: [e("input", {
 			type: "radio",
 			name: "kind",
-			checked: a.value === e,
-			onChange: () => a.value = e
-		}), z(e ? "template.open" : "new.text")] }, e))]
-	}), a.value ? u(G, { templates: ra(e, t) }) : u(w, { children: [u(O, {
-		label: z("new.message"),
+			checked: o.value === t,
+			onChange: () => o.value = t
+		}), R(t ? "template.open" : "new.text")] }, t))]
+	}), o.value ? e(W, { templates: ia(t, n) }) : e(_, { children: [e(s, {
+		label: R("new.message"),
 		lines: 4,
-		value: n,
+		value: r,
 		required: !0,
-		onInput: ({ currentTarget: e }) => r(e.value)
-	}), u("p", {
+		onInput: ({ currentTarget: e }) => i(e.value)
+	}), e("p", {
 		class: "channel-status",
-		children: [e.has_window && u("span", { children: z("new.needsWindow") }), V(e.kind) && u(H, { text: n })]
+		children: [t.has_window && e("span", { children: R("new.needsWindow") }), B(t.kind) && e(V, { text: r })]
 	})] })] });
 }
 // src/channels/redaction/ranges.ts
-function aa(e, { from: t, to: n }) {
+function oa(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -525,12 +525,12 @@ function aa(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function oa(e, t) {
+function sa(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = sa(n + r, r).length - 1, a = sa(e, r)[i];
+	let { before: n, text: r } = t, i = ca(n + r, r).length - 1, a = ca(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -539,14 +539,14 @@ function oa(e, t) {
 		to: a + r.length
 	};
 }
-function sa(e, t) {
+function ca(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var ca = y(0);
-function la(e) {
+var la = ee(0);
+function ua(e) {
 	let t = getSelection();
 	if (!t?.rangeCount) return null;
 	let n = t.getRangeAt(0), r = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(n.commonAncestorContainer));
@@ -557,49 +557,49 @@ function la(e) {
 		text: n.toString()
 	};
 }
-async function ua(e, t, n) {
+async function da(e, t, n) {
 	for (let r of t) {
 		let i = r === t.at(-1) ? n : [], a = {
 			session: e.session,
 			seq: r
 		};
-		await S("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await k("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: a,
 			body: i.length ? { ranges: i } : {}
 		}), e.showRedaction({
 			of: r,
 			ranges: i
-		}), ca.value += 1;
+		}), la.value += 1;
 	}
 }
-function da({ model: e, message: { versions: t, text: n, selected: r }, onClose: i }) {
-	let a = ie(), o = h(null), s = l(oa(n, r)), { busy: c, error: d, run: f } = M(), p = n.replaceAll("\r", " ");
-	v(() => {
-		o.current?.focus(), o.current?.setSelectionRange(s.peek().from, s.peek().to);
+function eo({ model: t, message: { versions: n, text: r, selected: i }, onClose: a }) {
+	let o = ae(), s = T(null), c = D(sa(r, i)), { busy: l, error: u, run: d } = j(), p = r.replaceAll("\r", " ");
+	f(() => {
+		s.current?.focus(), s.current?.setSelectionRange(c.peek().from, c.peek().to);
 	}, []);
 	let m = ({ currentTarget: e }) => {
-		s.value = {
+		c.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, g = aa(n, s.value);
-	return u(P, {
-		title: z("redact.title"),
-		action: z(g.length ? "redact.selection" : "redact.whole"),
-		disabled: c.value,
-		error: d.value,
-		onSubmit: () => void f(() => ua(e, t, g).then(i)),
-		onClose: i,
+	}, h = oa(r, c.value);
+	return e(C, {
+		title: R("redact.title"),
+		action: R(h.length ? "redact.selection" : "redact.whole"),
+		disabled: l.value,
+		error: u.value,
+		onSubmit: () => void d(() => da(t, n, h).then(a)),
+		onClose: a,
 		children: [
-			u("div", {
+			e("div", {
 				class: "labelled",
-				children: [u("label", {
+				children: [e("label", {
 					class: "label",
-					for: a,
-					children: z("redact.select")
-				}), u("textarea", {
-					id: a,
-					ref: o,
+					for: o,
+					children: R("redact.select")
+				}), e("textarea", {
+					id: o,
+					ref: s,
 					class: "field",
 					rows: 4,
 					dir: "auto",
@@ -614,39 +614,39 @@ function da({ model: e, message: { versions: t, text: n, selected: r }, onClose:
 					onClick: m
 				})]
 			}),
-			u("div", {
+			e("div", {
 				class: "labelled",
-				children: [u("span", {
+				children: [e("span", {
 					class: "label",
-					children: z("redact.result")
-				}), u("p", {
+					children: R("redact.result")
+				}), e("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: rt(n, g)
+					children: rt(r, h)
 				})]
 			}),
-			t.length > 1 && u("p", { children: z("redact.versions") }),
-			u("p", {
+			n.length > 1 && e("p", { children: R("redact.versions") }),
+			e("p", {
 				class: "soft",
-				children: z("redact.warning")
+				children: R("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/session.ts
-var eo = ([e]) => e?.type === "created" && e.channel || "", Y = (e) => S("GET /v1/sessions/{session}/channel", { path: { session: e } }), to = [
+var to = ([e]) => e?.type === "created" && e.channel || "", J = (e) => k("GET /v1/sessions/{session}/channel", { path: { session: e } }), no = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function no({ session: e, events: t, outbox: n }) {
-	let r = eo(t.value), i = t.value.findLast((e) => D(e) !== null || to.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return b(async () => r ? Y(e) : null, `${e} ${r}`, o).data.value;
+function ro({ session: e, events: t, outbox: n }) {
+	let r = to(t.value), i = t.value.findLast((e) => at(e) !== null || no.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return S(async () => r ? J(e) : null, `${e} ${r}`, o).data.value;
 }
-var ro = (e) => te(() => t(() => cr(e, c.value)), [e]).value;
+var io = (e) => x(() => c(() => lr(e, E.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function io(e) {
+function ao(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -670,28 +670,28 @@ function io(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: ao(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: oo(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function ao(e, { by: t, emoji: n }) {
+function oo(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
 // src/channels/timeline/delivery.ts
-var X = [
+var Y = [
 	void 0,
 	"sent",
 	"delivered",
 	"read"
-], Z = (e, t) => e && X.indexOf(e) > X.indexOf(t) ? e : t;
-function oo(e) {
+], X = (e, t) => e && Y.indexOf(e) > Y.indexOf(t) ? e : t;
+function so(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (so(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (co(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -699,26 +699,26 @@ function oo(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, co(e, r)), r.type === "delivery_status" && lo(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, lo(e, r)), r.type === "delivery_status" && uo(t, r);
 	}
 	return t;
 }
-function so(e, t) {
+function co(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function co(e, t) {
+function lo(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
 		fallback: e.fallback || t.fallback
-	}, s = n === "sent" ? Z(e.reached, "sent") : e.reached;
+	}, s = n === "sent" ? X(e.reached, "sent") : e.reached;
 	if (e.status === "failed") return {
 		...o,
 		reached: s
 	};
 	let c = {
-		sent: r ? "sending" : Z(s, "sent"),
+		sent: r ? "sending" : X(s, "sent"),
 		unknown: "sending",
 		retrying: "retrying",
 		failed: "failed",
@@ -732,7 +732,7 @@ function co(e, t) {
 		code: a
 	};
 }
-function lo(e, t) {
+function uo(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -741,12 +741,12 @@ function lo(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, uo(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, uo(n, r));
+		else if (e.set(n, es(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, es(n, r));
 	}
 }
-function uo(e, t) {
-	let n = Z(e.reached, t);
-	return (e.status === "failed" ? !e.reached : X.some((t) => t === e.status)) ? {
+function es(e, t) {
+	let n = X(e.reached, t);
+	return (e.status === "failed" ? !e.reached : Y.some((t) => t === e.status)) ? {
 		...e,
 		status: n,
 		reached: n,
@@ -758,28 +758,28 @@ function uo(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var es = new WeakMap();
-function Q(e) {
-	let n = es.get(e) ?? t(() => {
+var ts = new WeakMap();
+function Z(e) {
+	let t = ts.get(e) ?? c(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...io(t),
-			channel: eo(t),
+			...ao(t),
+			channel: to(t),
 			service: n,
-			deliveries: oo(t)
+			deliveries: so(t)
 		};
 	});
-	return es.set(e, n), n;
+	return ts.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-function ts(e, t) {
+function ns(e, t) {
 	switch (e.type) {
-		case "message_deleted": return z("message.unsent");
-		case "attachment_pending": return e.name || z("file.unnamed");
-		case "opt_out_changed": return z(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "message_deleted": return R("message.unsent");
+		case "attachment_pending": return e.name || R("file.unnamed");
+		case "opt_out_changed": return R(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? z("event.emailed") : e.outcome === "failed" ? z("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? R("event.emailed") : e.outcome === "failed" ? R("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -793,68 +793,68 @@ function ts(e, t) {
 		default: e.type;
 	}
 }
-var ns = new Map([
+var rs = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function $(e, t) {
-	if (!("external" in e && e.external)) return cn(e, t);
-	let n = ns.get(k(Q(t).peek().channel)?.kind);
-	return n ? z("message.fromApp", { app: n }) : z("message.fromOtherApp");
+function Q(e, t) {
+	if (!("external" in e && e.external)) return un(e, t);
+	let n = rs.get(v(Z(t).peek().channel)?.kind);
+	return n ? R("message.fromApp", { app: n }) : R("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function rs({ model: e, seq: t }) {
-	let { bySeq: n, amendments: r } = Q(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
-	return u("blockquote", {
+function is({ model: t, seq: n }) {
+	let { bySeq: r, amendments: i } = Z(t).value, a = r.get(n), o = a?.type === "attachment_pending" ? i.get(n)?.file ?? a : a, s = t.party(a?.by);
+	return e("blockquote", {
 		class: "quote",
 		children: [
-			u("span", {
+			e("span", {
 				class: "unseen",
-				children: [z("quote.label"), " "]
+				children: [R("quote.label"), " "]
 			}),
-			o?.nick && u("b", { children: on(o) }),
-			u("span", {
+			s?.nick && e("b", { children: cn(s) }),
+			e("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (D(a) ?? ts(a, e))) ?? z("quote.missing")
+				children: (o && (at(o) ?? ns(o, t))) ?? R("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function is({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in R ? t : "unavailable");
-	return u(w, { children: [u("p", {
+function as({ event: t, failure: n }) {
+	let r = n && (`file.failed.${n}` in L ? n : "unavailable");
+	return e(_, { children: [e("p", {
 		class: "row",
 		children: [
-			u(re, { size: "large" }),
-			u("span", {
+			e(ct, { size: "large" }),
+			e("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || z("file.unnamed")
+				children: t.name || R("file.unnamed")
 			}),
-			e.bytes !== void 0 && u("span", {
+			t.bytes !== void 0 && e("span", {
 				class: "soft",
-				children: dt(e.bytes)
+				children: en(t.bytes)
 			})
 		]
-	}), u("p", {
-		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: z(n ? `file.failed.${n}` : "file.pending")
+	}), e("p", {
+		class: `small-text ${r ? "trouble" : "soft"}`,
+		children: R(r ? `file.failed.${r}` : "file.pending")
 	})] });
 }
-function as({ model: e, seq: t, name: n }) {
-	let r = l(""), a = l(!1), o = h(null), s = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return i(() => void s(!1), [t]), a.value ? u("p", {
+function os({ model: t, seq: n, name: r }) {
+	let i = D(""), a = D(!1), o = T(null), s = (e) => t.files?.link(n, e).then((t) => i.value = t.playable ? `${t.url}${e ? `#${Date.now()}` : ""}` : "", () => i.value = "");
+	return d(() => void s(!1), [n]), a.value ? e("p", {
 		class: "small-text soft",
-		children: z("file.unplayable")
-	}) : r.value ? u("audio", {
+		children: R("file.unplayable")
+	}) : i.value ? e("audio", {
 		controls: !0,
 		preload: "metadata",
-		src: r.value,
-		"aria-label": n,
+		src: i.value,
+		"aria-label": r,
 		onError: ({ currentTarget: e }) => {
 			a.value = o.current !== null, o.current = {
 				time: e.currentTime,
@@ -868,255 +868,255 @@ function as({ model: e, seq: t, name: n }) {
 	}) : null;
 }
 // src/channels/timeline/Status.tsx
-var os = {
-	sending: x,
-	retrying: x,
-	sent: r,
-	delivered: C,
-	read: C,
-	skipped: se,
-	failed: s
+var ss = {
+	sending: O,
+	retrying: O,
+	sent: oe,
+	delivered: u,
+	read: u,
+	skipped: m,
+	failed: a
 };
-function ss({ delivery: t, lacksReceipts: n, onResend: r }) {
-	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l } = t, d = os[i], f = i === "sent" && n, m = i === "failed", h = o && `reason.${o}` in R ? z(`reason.${o}`) : "";
-	return u(w, { children: [
-		l && u("span", { children: z("status.fallback") }),
-		c && a && u("span", { children: [
-			u(p, { size: "small" }),
+function cs({ delivery: t, lacksReceipts: n, onResend: r }) {
+	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l } = t, u = ss[i], d = i === "sent" && n, f = i === "failed", p = o && `reason.${o}` in L ? R(`reason.${o}`) : "";
+	return e(_, { children: [
+		l && e("span", { children: R("status.fallback") }),
+		c && a && e("span", { children: [
+			e(se, { size: "small" }),
 			" ",
-			z("status.duplicated")
+			R("status.duplicated")
 		] }),
-		m && a && a !== "sent" && u("span", { children: z(`status.${a}`) }),
-		u("span", {
+		f && a && a !== "sent" && e("span", { children: R(`status.${a}`) }),
+		e("span", {
 			class: `delivery ${i}`,
-			title: f ? z("status.final") : s && z("status.code", { code: s }),
+			title: d ? R("status.final") : s && R("status.code", { code: s }),
 			children: [
-				u(d, { size: "small" }),
+				e(u, { size: "small" }),
 				" ",
-				z(`status.${i}`),
-				h && `${i === "retrying" ? "." : ":"} ${h}`,
-				f && u("span", {
+				R(`status.${i}`),
+				p && `${i === "retrying" ? "." : ":"} ${p}`,
+				d && e("span", {
 					class: "unseen",
-					children: [". ", z("status.final")]
+					children: [". ", R("status.final")]
 				})
 			]
 		}),
-		m && r && u(e, {
+		f && r && e(b, {
 			small: !0,
 			onClick: r,
-			children: z("status.resend")
+			children: R("status.resend")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var cs = oe({});
-function ls(t) {
-	let { row: n, model: r } = t, i = f(cs), a = n.kind === "line" && (n.event.type === "attachment_pending" || n.event.type === "message_deleted");
-	if (!("event" in n) || n.kind === "line" && !a) return u(an, { ...t });
-	let { event: o } = n, { amendments: s, deliveries: c, channel: l } = Q(r).value, d = o.type === "message_deleted", p = !d && s.get(o.seq) || {}, m = c.get(o.seq), h = r.party(o.by)?.role === "customer" && !("external" in o && o.external), g = n.kind === "file" ? n.event : p.file, _ = l !== "" && o.audience === "all", v = [
+var ls = h({});
+function us(n) {
+	let { row: r, model: i } = n, a = t(ls), o = r.kind === "line" && (r.event.type === "attachment_pending" || r.event.type === "message_deleted");
+	if (!("event" in r) || r.kind === "line" && !o) return e(sn, { ...n });
+	let { event: s } = r, { amendments: c, deliveries: l, channel: u } = Z(i).value, d = s.type === "message_deleted", f = !d && c.get(s.seq) || {}, p = l.get(s.seq), m = i.party(s.by)?.role === "customer" && !("external" in s && s.external), h = r.kind === "file" ? r.event : f.file, g = u !== "" && s.audience === "all", _ = [
 		"entry",
-		h ? "inbound" : "outbound",
-		_ && "on-channel",
-		p.isRetracted && "retracted"
+		m ? "inbound" : "outbound",
+		g && "on-channel",
+		f.isRetracted && "retracted"
 	];
-	return u("div", {
-		class: v.filter(Boolean).join(" "),
-		"data-status": m?.status,
+	return e("div", {
+		class: _.filter(Boolean).join(" "),
+		"data-status": p?.status,
 		children: [
-			"reply_to" in o && o.reply_to !== void 0 && u(rs, {
-				model: r,
-				seq: o.reply_to
+			"reply_to" in s && s.reply_to !== void 0 && e(is, {
+				model: i,
+				seq: s.reply_to
 			}),
-			u("div", {
+			e("div", {
 				class: "entry-row",
 				children: [
-					g ? u(ds, {
-						file: g,
-						model: r,
-						isGone: p.isGone === !0
-					}) : n.kind === "line" ? u(tc, {
-						event: o,
-						model: r,
-						amendment: p
-					}) : u(an, { ...t }),
-					i.onQuote && _ && !d && u(e, {
+					h ? e(ds, {
+						file: h,
+						model: i,
+						isGone: f.isGone === !0
+					}) : r.kind === "line" ? e(tc, {
+						event: s,
+						model: i,
+						amendment: f
+					}) : e(sn, { ...n }),
+					a.onQuote && g && !d && e(b, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: tt,
-						iconLabel: z("message.reply"),
-						onClick: () => i.onQuote?.(o.seq)
+						icon: ot,
+						iconLabel: R("message.reply"),
+						onClick: () => a.onQuote?.(s.seq)
 					}),
-					i.canWrite && !l && !p.isRetracted && o.type === "message" && r.isMine(o.by) && u(ic, {
-						event: o,
-						model: r
+					a.canWrite && !u && !f.isRetracted && s.type === "message" && i.isMine(s.by) && e(ic, {
+						event: s,
+						model: i
 					}),
-					i.onRedact && u(rc, {
-						event: o,
-						amendment: p,
-						onRedact: i.onRedact
+					a.onRedact && e(rc, {
+						event: s,
+						amendment: f,
+						onRedact: a.onRedact
 					})
 				]
 			}),
-			p.caption && u(ec, { text: p.caption }),
-			u("div", {
+			f.caption && e(ec, { text: f.caption }),
+			e("div", {
 				class: "entry-notes",
-				children: [u(nc, {
-					event: o,
-					amendment: p
-				}), m && u(ss, {
-					delivery: m,
-					lacksReceipts: i.lacksReceipts === !0,
-					onResend: i.canWrite ? () => us(r, "resend", o.seq) : void 0
+				children: [e(nc, {
+					event: s,
+					amendment: f
+				}), p && e(cs, {
+					delivery: p,
+					lacksReceipts: a.lacksReceipts === !0,
+					onResend: a.canWrite ? () => $(i, "resend", s.seq) : void 0
 				})]
 			})
 		]
 	});
 }
-function us(e, t, n) {
+function $(e, t, n) {
 	let r = e.thread.outbox.find(({ frame: e }) => e.op === t && e.seq === n);
 	r && r.state !== "refused" || (r && e.withdraw(r), e.thread.post({
 		op: t,
 		seq: n
 	}));
 }
-function ds({ file: e, model: t, isGone: n }) {
-	return u(ln, {
-		event: e,
-		model: t,
-		isGone: n,
+function ds({ file: t, model: n, isGone: r }) {
+	return e(dn, {
+		event: t,
+		model: n,
+		isGone: r,
 		isStaff: !0,
-		author: $(e, t),
-		whisper: dn(e, t),
-		children: !n && e.mime.startsWith("audio/") && u(as, {
-			model: t,
-			seq: e.seq,
-			name: e.name
+		author: Q(t, n),
+		whisper: tr(t, n),
+		children: !r && t.mime.startsWith("audio/") && e(os, {
+			model: n,
+			seq: t.seq,
+			name: t.name
 		})
 	});
 }
-function ec({ text: e }) {
-	return u("div", {
+function ec({ text: t }) {
+	return e("div", {
 		class: "entry-row",
-		children: u("div", {
+		children: e("div", {
 			class: "message theirs customer",
-			children: u("div", {
+			children: e("div", {
 				class: "what",
-				children: u("p", {
+				children: e("p", {
 					class: "text",
 					dir: "auto",
-					children: u(nn, { text: e })
+					children: e(an, { text: t })
 				})
 			})
 		})
 	});
 }
-function tc({ event: e, model: t, amendment: n }) {
-	return u("div", {
-		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
-		"data-seq": e.seq,
-		children: [u("div", {
+function tc({ event: t, model: n, amendment: r }) {
+	return e("div", {
+		class: `message placeholder last theirs ${n.party(t.by)?.role ?? "system"}`,
+		"data-seq": t.seq,
+		children: [e("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? u(w, { children: [u("p", {
+			children: t.type === "attachment_pending" ? e(_, { children: [e("p", {
 				class: "author",
-				children: $(e, t)
-			}), u(is, {
-				event: e,
-				failure: n.failure
-			})] }) : u("p", {
+				children: Q(t, n)
+			}), e(as, {
+				event: t,
+				failure: r.failure
+			})] }) : e("p", {
 				class: "text soft",
-				children: z("message.unsent")
+				children: R("message.unsent")
 			})
-		}), u("span", {
+		}), e("span", {
 			class: "at",
-			children: u("time", {
-				dateTime: e.at,
-				title: A(e.at),
-				children: ue(e.at)
+			children: e("time", {
+				dateTime: t.at,
+				title: M(t.at),
+				children: re(t.at)
 			})
 		})]
 	});
 }
-function nc({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return u(w, { children: [
-		[...t ?? []].map(([e, t]) => u("span", {
+function nc({ event: t, amendment: { reactions: n, isEdited: r, isRetracted: i } }) {
+	return e(_, { children: [
+		[...n ?? []].map(([t, n]) => e("span", {
 			class: "reaction",
-			children: [u("span", {
+			children: [e("span", {
 				class: "unseen",
-				children: [z("message.reaction"), " "]
-			}), t]
-		}, e)),
-		n && u("span", { children: z("message.edited") }),
-		r && u("span", { children: z("message.retracted") }),
-		e.type === "message" && e.template && u("span", { children: z("message.template", { name: T(e.template.key) }) })
+				children: [R("message.reaction"), " "]
+			}), n]
+		}, t)),
+		r && e("span", { children: R("message.edited") }),
+		i && e("span", { children: R("message.retracted") }),
+		t.type === "message" && t.template && e("span", { children: R("message.template", { name: A(t.template.key) }) })
 	] });
 }
 function rc({ event: t, amendment: n, onRedact: r }) {
 	let i = t.type === "message" || t.type === "note" ? t : void 0, a = i?.text ?? n.caption;
 	if (!a) return null;
 	let o = [...i ? [i.seq] : [], ...n.edits ?? []];
-	return u(e, {
+	return e(b, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: le,
-		iconLabel: z("message.redact"),
+		icon: ut,
+		iconLabel: R("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
 		onClick: ({ currentTarget: e }) => r({
 			versions: o,
 			text: a,
-			selected: la(e.closest(".entry"))
+			selected: ua(e.closest(".entry"))
 		})
 	});
 }
-function ic({ event: t, model: n }) {
-	let r = l(!1), a = l(0), o = g(Q(n).peek().service)?.retract_within_s ?? 0, s = Date.parse(t.at) + o * 1e3, c = o > 0 && a.value !== s ? s - nt.now() : 0;
-	return i(() => {
+function ic({ event: t, model: r }) {
+	let i = D(!1), a = D(0), o = n(Z(r).peek().service)?.retract_within_s ?? 0, s = Date.parse(t.at) + o * 1e3, c = o > 0 && a.value !== s ? s - ue.now() : 0;
+	return d(() => {
 		let e = c > 0 ? setTimeout(() => a.value = s, c) : void 0;
 		return () => clearTimeout(e);
-	}, [s]), c <= 0 ? null : u(e, {
-		bare: !r.value,
+	}, [s]), c <= 0 ? null : e(b, {
+		bare: !i.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			r.value && us(n, "retract", t.seq), r.value = !r.value;
+			i.value && $(r, "retract", t.seq), i.value = !i.value;
 		},
-		onBlur: () => r.value = !1,
-		children: z(r.value ? "message.retractSure" : "message.retract")
+		onBlur: () => i.value = !1,
+		children: R(i.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function ac({ model: e, describe: n = un, canWrite: r, onQuote: i, ...a }) {
-	let { session: o } = e, { channel: s } = Q(e).value, c = te(() => t(() => Q(e).value.events), [e]), d = ne((e, t) => {
-		let r = ts(e, t);
+function ac({ model: t, describe: n = er, canWrite: r, onQuote: i, ...a }) {
+	let { session: o } = t, { channel: s } = Z(t).value, l = x(() => c(() => Z(t).value.events), [t]), u = nn((e, t) => {
+		let r = ns(e, t);
 		return r === void 0 ? n(e, t) : r;
-	}, [n]), { data: f } = b(async () => s ? Y(o) : null, `${o} ${s}`), p = f.value?.capabilities != null && !f.value.receipts, h = l(null), g = e instanceof st && ee() && (m.value || ce.value) ? (t) => h.value = {
-		model: e,
-		message: t
+	}, [n]), { data: d } = S(async () => s ? J(o) : null, `${o} ${s}`), f = d.value?.capabilities != null && !d.value.receipts, m = D(null), h = t instanceof st && p() && (ce.value || g.value) ? (e) => m.value = {
+		model: t,
+		message: e
 	} : void 0;
-	return u(cs.Provider, {
+	return e(ls.Provider, {
 		value: {
 			canWrite: r,
 			onQuote: i,
-			lacksReceipts: p,
-			onRedact: g
+			lacksReceipts: f,
+			onRedact: h
 		},
-		children: [u(rn, {
+		children: [e(on, {
 			...a,
-			model: e,
-			events: c,
-			Row: ls,
-			describe: d,
-			author: $,
-			whisper: (e, t) => dn(e.event, t),
-			original: sn
-		}), h.value && u(da, {
-			...h.value,
-			onClose: () => h.value = null
+			model: t,
+			events: l,
+			Row: us,
+			describe: u,
+			author: Q,
+			whisper: (e, t) => tr(e.event, t),
+			original: ln
+		}), m.value && e(eo, {
+			...m.value,
+			onClose: () => m.value = null
 		})]
 	});
 }
 function oc({ frame: e }) {
-	return e.template ? z("message.template", { name: T(e.template) }) : e.op === "resend" ? z("status.resend") : e.op === "retract" ? z("message.retract") : void 0;
+	return e.template ? R("message.template", { name: A(e.template) }) : e.op === "resend" ? R("status.resend") : e.op === "retract" ? R("message.retract") : void 0;
 }
-export { z as _, Y as a, tr as b, ca as c, q as d, ci as f, ni as g, ti as h, io as i, ea as l, ei as m, oc as n, ro as o, ai as p, rs as r, no as s, ac as t, na as u, I as v, nr as y };
+export { R as _, J as a, rr as b, la as c, K as d, li as f, ri as g, ni as h, ao as i, ta as l, ti as m, oc as n, io as o, oi as p, is as r, ro as s, ac as t, ra as u, P as v, ir as y };

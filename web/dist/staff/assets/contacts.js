@@ -1,5 +1,5 @@
-import { $t as e, A as t, Bn as n, Cn as r, Ct as i, Dt as a, En as o, Et as s, Ft as c, Gt as l, In as u, J as d, Lt as f, Mt as p, Nn as m, Ot as h, Q as g, S as _, St as v, Ut as y, Vn as b, W as x, Wt as S, Y as C, Zt as w, b as T, bt as E, cn as D, f as O, gn as k, hn as ee, it as te, j as ne, k as A, mn as re, qt as j, rn as M, tt as ie, u as ae, ut as oe, x as N, y as P } from "./shared.js";
-import { D as F, E as I, O as L, b as R, k as se, n as ce, x as le } from "./talk.js";
+import { $ as e, At as t, D as n, Dt as r, E as i, Et as a, F as o, Gn as s, It as c, J as l, Jt as u, Kn as d, Mt as f, N as p, On as m, P as h, Q as g, Rn as _, S as v, T as y, Vn as b, Vt as x, Yt as S, Zt as C, at as w, b as ee, bn as T, cn as E, ct as te, f as D, in as O, jn as k, jt as A, mt as j, nt as ne, pn as M, qt as N, tn as re, u as ie, w as P, wt as ae, x as F, xn as I, y as L, yn as oe, zt as se } from "./shared.js";
+import { b as R, n as ce, x as le } from "./talk.js";
 import { i as z, n as B, r as V, t as H } from "./labels.js";
 import { b as ue, y as de } from "./channels.js";
 // src/contacts/profile.ts
@@ -39,12 +39,12 @@ function rt({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function it({ contact: e, profile: t, onClose: n }) {
-	let { current: r } = u(t), i = r.identifiers.filter(({ kind: e }) => G.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function it({ contact: e, profile: n, onClose: r }) {
+	let { current: i } = b(n), a = i.identifiers.filter(({ kind: e }) => G.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), a = o(i), c = o(rt(r)), { busy: l, error: d, run: f } = N(), p = async () => {
+	})), o = k(a), s = k(rt(i)), { busy: c, error: l, run: u } = F(), d = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -52,49 +52,49 @@ function it({ contact: e, profile: t, onClose: n }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(r.attributes, c.value),
-			add_identifiers: K(a.value, i),
-			remove_identifiers: K(i, a.value)
+			}(i.attributes, s.value),
+			add_identifiers: K(o.value, a),
+			remove_identifiers: K(a, o.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await f(() => e.edit(t))) && n();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && r();
 	};
-	return s(F, {
+	return t(y, {
 		title: z("edit.title"),
 		action: z("save"),
-		disabled: l.value,
-		error: d.value,
-		onSubmit: () => void p(),
-		onClose: n,
-		children: [s(q, {
+		disabled: c.value,
+		error: l.value,
+		onSubmit: () => void d(),
+		onClose: r,
+		children: [t(q, {
 			kind: "attribute",
-			rows: c.value,
-			onChange: (e) => c.value = e
-		}), s(q, {
+			rows: s.value,
+			onChange: (e) => s.value = e
+		}), t(q, {
 			kind: "identifier",
-			rows: a.value,
-			onChange: (e) => a.value = e
+			rows: o.value,
+			onChange: (e) => o.value = e
 		})]
 	});
 }
 function q({ kind: e, rows: n, onChange: r }) {
-	let i = u(null), a = (e, t) => r(n.map((n, r) => r === e ? {
+	let i = b(null), a = (e, t) => r(n.map((n, r) => r === e ? {
 		...n,
 		...t
 	} : n));
-	return s("fieldset", {
+	return t("fieldset", {
 		ref: i,
 		class: "options",
 		children: [
-			s("legend", { children: z(`edit.${e}s`) }),
-			n.map((i, o) => s("div", {
+			t("legend", { children: z(`edit.${e}s`) }),
+			n.map((i, o) => t("div", {
 				class: "contact-row",
 				children: [
-					s(at, {
+					t(at, {
 						kind: e,
 						row: i,
 						onChange: (e) => a(o, { key: e })
 					}),
-					s("input", {
+					t("input", {
 						class: "field",
 						dir: "auto",
 						"aria-label": i.isStored ? V(i.key) : z(`edit.${e}Value`),
@@ -102,19 +102,19 @@ function q({ kind: e, rows: n, onChange: r }) {
 						placeholder: i.inherited,
 						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
 					}),
-					s(t, {
+					t(h, {
 						bare: !0,
 						small: !0,
-						icon: x,
+						icon: l,
 						iconLabel: z("edit.remove", { name: i.value || V(i.key) }),
 						onClick: () => r(n.filter((e) => e !== i))
 					})
 				]
 			}, o)),
-			s(t, {
+			t(h, {
 				bare: !0,
 				small: !0,
-				icon: oe,
+				icon: j,
 				onClick: () => {
 					r([...n, {
 						key: e === "identifier" ? G[0] : "",
@@ -126,24 +126,24 @@ function q({ kind: e, rows: n, onChange: r }) {
 		]
 	});
 }
-function at({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return s("span", {
+function at({ kind: e, row: n, onChange: r }) {
+	if (n.isStored) return t("span", {
 		class: "cut soft",
-		children: V(t.key)
+		children: V(n.key)
 	});
-	let r = {
+	let i = {
 		class: "field",
 		"aria-label": z(`edit.${e}Key`),
-		value: t.key
+		value: n.key
 	};
-	return e === "attribute" ? s("input", {
-		...r,
-		required: t.value !== "",
-		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : s("select", {
-		...r,
-		onChange: ({ currentTarget: e }) => n(e.value),
-		children: G.map((e) => s("option", {
+	return e === "attribute" ? t("input", {
+		...i,
+		required: n.value !== "",
+		onInput: ({ currentTarget: e }) => r(e.value)
+	}) : t("select", {
+		...i,
+		onChange: ({ currentTarget: e }) => r(e.value),
+		children: G.map((e) => t("option", {
 			value: e,
 			children: V(e)
 		}, e))
@@ -156,80 +156,80 @@ var ot = 250, st = 2, J = {
 	isDone: !1
 };
 function Y(e) {
-	let t = e.trim(), r = o({
+	let t = e.trim(), n = k({
 		q: "",
 		...J
 	});
-	return n(() => {
+	return s(() => {
 		if (t.length < st) return;
-		let e = !0, n = setTimeout(async () => {
-			let n = await y("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+		let e = !0, r = setTimeout(async () => {
+			let r = await N("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: T(e)
+				error: ee(e)
 			}));
-			e && (r.value = {
+			e && (n.value = {
 				q: t,
-				...n,
+				...r,
 				isDone: !0
 			});
 		}, ot);
 		return () => {
-			e = !1, clearTimeout(n);
+			e = !1, clearTimeout(r);
 		};
-	}, [t]), r.value.q === t ? r.value : J;
+	}, [t]), n.value.q === t ? n.value : J;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function ct({ title: e, hint: t, action: n, except: r, onSelect: i, onClose: a }) {
-	let c = o(""), l = o(""), { busy: u, error: d, run: f } = N(), p = Y(c.value), m = p.contacts.filter(({ contact_id: e }) => e !== r), h = m.find(({ contact_id: e }) => e === l.value);
-	return s(F, {
+function ct({ title: e, hint: n, action: r, except: a, onSelect: s, onClose: c }) {
+	let l = k(""), u = k(""), { busy: d, error: f, run: p } = F(), m = Y(l.value), h = m.contacts.filter(({ contact_id: e }) => e !== a), g = h.find(({ contact_id: e }) => e === u.value);
+	return t(y, {
 		title: e,
-		action: n,
-		disabled: !h || u.value,
-		error: d.value || p.error,
-		onSubmit: () => h && void f(() => i(h)),
-		onClose: a,
+		action: r,
+		disabled: !g || d.value,
+		error: f.value || m.error,
+		onSubmit: () => g && void p(() => s(g)),
+		onClose: c,
 		children: [
-			t && s("p", {
+			n && t("p", {
 				class: "soft",
-				children: t
+				children: n
 			}),
-			s(ne, {
+			t(o, {
 				label: z("find.label"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => c.value = e.value
+				onInput: ({ currentTarget: e }) => l.value = e.value
 			}),
-			s("fieldset", {
+			t("fieldset", {
 				class: "options",
-				hidden: m.length === 0,
-				children: [s("legend", {
+				hidden: h.length === 0,
+				children: [t("legend", {
 					class: "unseen",
 					children: z("find.results")
-				}), s("div", {
+				}), t("div", {
 					class: "scrolls",
-					children: m.map((e) => s(L, {
+					children: h.map((e) => t(i, {
 						name: "contact",
 						value: e.contact_id,
-						checked: e === h,
+						checked: e === g,
 						detail: H(e),
-						onSelect: () => l.value = e.contact_id,
+						onSelect: () => u.value = e.contact_id,
 						children: B(e)
 					}, e.contact_id))
 				})]
 			}),
-			s("p", {
+			t("p", {
 				class: "soft",
 				role: "status",
-				children: p.isDone && !p.error && z(m.length ? "find.count" : "find.none", { count: m.length })
+				children: m.isDone && !m.error && z(h.length ? "find.count" : "find.none", { count: h.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function lt({ contact: e, profile: t, other: n, onClose: r }) {
-	let i = o(!1), a = o(new Map()), { busy: c, error: l, run: u } = N(), [d, f] = i.value ? [n, t] : [t, n], p = function(e, t) {
+function lt({ contact: e, profile: n, other: r, onClose: a }) {
+	let o = k(!1), s = k(new Map()), { busy: c, error: l, run: u } = F(), [d, f] = o.value ? [r, n] : [n, r], p = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -237,60 +237,60 @@ function lt({ contact: e, profile: t, other: n, onClose: r }) {
 				values: [n, r]
 			}];
 		});
-	}(t.attributes, n.attributes ?? {}).map(({ key: e, values: t }) => ({
+	}(n.attributes, r.attributes ?? {}).map(({ key: e, values: t }) => ({
 		key: e,
 		values: t,
-		kept: a.value.get(e) ?? t[+!!i.value]
+		kept: s.value.get(e) ?? t[+!!o.value]
 	})), m = async () => {
 		let t = Object.fromEntries(p.map(({ key: e, kept: t }) => [e, t]));
-		await u(() => e.merge(d.contact_id, f.contact_id, t)) && r();
+		await u(() => e.merge(d.contact_id, f.contact_id, t)) && a();
 	};
-	return s(F, {
+	return t(y, {
 		title: z("merge.title"),
 		action: z("merge.go"),
 		disabled: c.value,
 		error: l.value,
 		onSubmit: () => void m(),
-		onClose: r,
+		onClose: a,
 		children: [
-			s("p", {
+			t("p", {
 				class: "soft",
 				children: z("merge.hint")
 			}),
-			s("fieldset", {
+			t("fieldset", {
 				class: "options",
-				children: [s("legend", { children: z("merge.survivor") }), [t, n].map((e) => s(L, {
+				children: [t("legend", { children: z("merge.survivor") }), [n, r].map((e) => t(i, {
 					name: "survivor",
 					value: e.contact_id,
 					checked: e === d,
 					detail: H(e),
-					status: e === t && z("merge.current"),
-					onSelect: () => i.value = e === n,
+					status: e === n && z("merge.current"),
+					onSelect: () => o.value = e === r,
 					children: B(e)
 				}, e.contact_id))]
 			}),
-			p.map(({ key: e, values: t, kept: n }) => s("fieldset", {
+			p.map(({ key: e, values: n, kept: r }) => t("fieldset", {
 				class: "options",
-				children: [s("legend", { children: z("merge.value", { name: V(e) }) }), t.map((t) => s(L, {
+				children: [t("legend", { children: z("merge.value", { name: V(e) }) }), n.map((n) => t(i, {
 					name: `value.${e}`,
-					value: t,
-					checked: t === n,
-					onSelect: () => a.value = new Map(a.value).set(e, t),
-					children: t
-				}, t))]
+					value: n,
+					checked: n === r,
+					onSelect: () => s.value = new Map(s.value).set(e, n),
+					children: n
+				}, n))]
 			}, e))
 		]
 	});
 }
 // src/contacts/model.ts
 var ut = 25, dt = class {
-	constructor(t, n = "") {
-		e(this, "through", void 0), e(this, "profile", void 0), e(this, "history", void 0), e(this, "notes", void 0), e(this, "requestedId", void 0), this.requestedId = t, this.through = n;
-		let r = {
-			path: { contact: t },
-			query: { through: n }
+	constructor(e, t = "") {
+		O(this, "through", void 0), O(this, "profile", void 0), O(this, "history", void 0), O(this, "notes", void 0), O(this, "requestedId", void 0), this.requestedId = e, this.through = t;
+		let n = {
+			path: { contact: e },
+			query: { through: t }
 		};
-		this.profile = new P(() => y("GET /v1/contacts/{contact}", r)), this.history = new P(() => this.readHistory(t, "")), this.notes = new P(() => y("GET /v1/contacts/{contact}/notes", r));
+		this.profile = new L(() => N("GET /v1/contacts/{contact}", n)), this.history = new L(() => this.readHistory(e, "")), this.notes = new L(() => N("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -321,11 +321,11 @@ var ut = 25, dt = class {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await j("PATCH /v1/contacts/{contact}", {
+			await C("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: M(),
+					id: E(),
 					...e
 				}
 			});
@@ -338,20 +338,20 @@ var ut = 25, dt = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof w && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof re && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await j("POST /v1/contacts/{contact}/notes", {
+		await C("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: M(),
+				id: E(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await j("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await C("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -364,20 +364,20 @@ var ut = 25, dt = class {
 			...this.target(),
 			path: { contact: e }
 		};
-		await j("POST /v1/contacts/{contact}/merge", {
+		await C("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: M(),
+				id: E(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await j("POST /v1/contacts/{contact}/split", {
+		await C("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: M(),
+				id: E(),
 				member: e
 			}
 		}), await this.load();
@@ -394,21 +394,21 @@ var ut = 25, dt = class {
 			cursor: t,
 			limit: ut
 		};
-		return y("GET /v1/contacts/{contact}/history", {
+		return N("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
-function X(e, t = "", r = null) {
-	let i = m(() => new dt(e, t), [e, t]);
-	return n(() => (i.load(), () => i.cancel()), [i, r]), i;
+function X(e, t = "", n = null) {
+	let r = _(() => new dt(e, t), [e, t]);
+	return s(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
 async function Z(e, t) {
-	await j("POST /v1/sessions/{session}/identify", {
+	await C("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: M(),
+			id: E(),
 			contact_id: t
 		}
 	});
@@ -420,13 +420,13 @@ var en = [
 	"erasure"
 ];
 function Q({ of: e }) {
-	if (!S.value || !p()) return null;
-	let { href: n, target: r } = ae("", "admin");
-	return s(O, {
+	if (!u.value || !c()) return null;
+	let { href: n, target: r } = ie("", "admin");
+	return t(D, {
 		label: z("privacy.menu"),
-		icon: v,
+		icon: a,
 		worded: !0,
-		children: en.map((i) => s(t, {
+		children: en.map((i) => t(h, {
 			bare: !0,
 			onClick: () => open(`${n}?${new URLSearchParams({
 				page: "privacy",
@@ -438,42 +438,42 @@ function Q({ of: e }) {
 	});
 }
 // src/contacts/sections/Facts.tsx
-function $({ label: e, children: t }) {
-	return s("div", { children: [s("dt", { children: e }), s("dd", { children: t })] });
+function $({ label: e, children: n }) {
+	return t("div", { children: [t("dt", { children: e }), t("dd", { children: n })] });
 }
-function tn({ name: e, value: t }) {
-	return s("div", { children: [s("dt", { children: V(e) }), s("dd", {
+function tn({ name: e, value: n }) {
+	return t("div", { children: [t("dt", { children: V(e) }), t("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
-		title: t,
-		children: /(^|\.)language$/.test(e) ? ee(t) : s(R, { text: t })
+		title: n,
+		children: /(^|\.)language$/.test(e) ? T(n) : t(R, { text: n })
 	})] });
 }
 function nn({ identifiers: e }) {
-	return s(b, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => s($, {
+	return t(d, { children: e.map(({ kind: e, value: n, scope: r, verified: i }) => t($, {
 		label: V(e),
-		children: s("span", {
+		children: t("span", {
 			class: "row",
-			children: [s("span", {
+			children: [t("span", {
 				class: "cut grow",
 				dir: "auto",
-				title: n ? `${t} (${n})` : t,
-				children: t
-			}), s(rn, { verified: r })]
+				title: r ? `${n} (${r})` : n,
+				children: n
+			}), t(rn, { verified: i })]
 		})
-	}, `${e} ${n} ${t}`)) });
+	}, `${e} ${r} ${n}`)) });
 }
 function rn({ verified: e }) {
-	let t = z(e ? "verified" : "unverified");
-	return s("span", {
+	let n = z(e ? "verified" : "unverified");
+	return t("span", {
 		class: "row",
 		role: "img",
-		"aria-label": t,
-		title: t,
-		children: e ? s(v, {
+		"aria-label": n,
+		title: n,
+		children: e ? t(a, {
 			size: "small",
 			class: "proved"
-		}) : s(E, {
+		}) : t(ae, {
 			size: "small",
 			class: "soft"
 		})
@@ -482,154 +482,154 @@ function rn({ verified: e }) {
 // src/contacts/sections/History.tsx
 var an = 4;
 function on({ contact: e, session: n, selected: r, onOpen: i }) {
-	let a = o(!1), { busy: c, error: l, run: u } = N(), { entries: d = [], cursor: f = null } = e.history.data.value ?? {}, p = tt(d, n);
-	if (p.length === 0 && !f) return null;
-	let m = a.value ? p : p.slice(0, an);
-	return s("section", {
+	let a = k(!1), { busy: o, error: s, run: c } = F(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = tt(l, n);
+	if (d.length === 0 && !u) return null;
+	let f = a.value ? d : d.slice(0, an);
+	return t("section", {
 		class: "contact-section contact-history",
 		children: [
-			s("h2", { children: [z("history.title"), s("span", {
+			t("h2", { children: [z("history.title"), t("span", {
 				class: "small-text soft",
-				children: f ? `${p.length}+` : p.length
+				children: u ? `${d.length}+` : d.length
 			})] }),
-			s("ul", {
+			t("ul", {
 				class: "past",
-				children: m.map((e) => s("li", { children: [e.record && s(sn, {
+				children: f.map((e) => t("li", { children: [e.record && t(sn, {
 					entry: e,
 					record: e.record,
 					selected: r,
 					onOpen: i
-				}), e.item && s(ln, {
+				}), e.item && t(ln, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(m.length < p.length || f) && s(t, {
+			(f.length < d.length || u) && t(h, {
 				bare: !0,
 				small: !0,
-				disabled: c.value,
+				disabled: o.value,
 				onClick: () => {
-					m.length === p.length && u(() => e.loadOlder()), a.value = !0;
+					f.length === d.length && c(() => e.loadOlder()), a.value = !0;
 				},
 				children: z("showMore")
 			}),
-			s(I, { text: l.value })
+			t(P, { text: s.value })
 		]
 	});
 }
-function sn({ entry: e, record: t, selected: n, onOpen: r }) {
-	let { session: i, service: o, disposition: l, last_agent: u, channel: d } = t, p = [
-		f(o),
-		l && c(l),
-		u && a(u)
+function sn({ entry: e, record: n, selected: r, onOpen: i }) {
+	let { session: a, service: o, disposition: s, last_agent: c, channel: l } = n, u = [
+		x(o),
+		s && se(s),
+		c && A(c)
 	].filter(Boolean).join(", ");
-	return s("button", {
+	return t("button", {
 		type: "button",
-		"aria-current": n === i ? "true" : void 0,
-		title: p,
-		onClick: () => r(t),
+		"aria-current": r === a ? "true" : void 0,
+		title: u,
+		onClick: () => i(n),
 		children: [
-			s(ue, {
-				channel: d,
+			t(ue, {
+				channel: l,
 				size: "small"
 			}),
-			s("span", {
+			t("span", {
 				class: "cut",
 				children: [
-					W(e) && s("b", { children: [z("history.open"), " "] }),
-					s(de, {
-						channel: d,
+					W(e) && t("b", { children: [z("history.open"), " "] }),
+					t(de, {
+						channel: l,
 						bare: !0
 					}),
 					" ",
-					p
+					u
 				]
 			}),
-			s(un, { at: e.at })
+			t(un, { at: e.at })
 		]
 	});
 }
-var cn = new Map([["call", ie], ["email", te]]);
-function ln({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = o(!1), c = cn.get(t) ?? g;
-	return s(b, { children: [s("button", {
+var cn = new Map([["call", w], ["email", te]]);
+function ln({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
+	let o = k(!1), s = cn.get(n) ?? ne;
+	return t(d, { children: [t("button", {
 		type: "button",
-		"aria-expanded": a.value,
-		onClick: () => a.value = !a.value,
+		"aria-expanded": o.value,
+		onClick: () => o.value = !o.value,
 		children: [
-			s(c, { size: "small" }),
-			s("span", {
+			t(s, { size: "small" }),
+			t("span", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: r
 			}),
-			s(un, { at: e })
+			t(un, { at: e })
 		]
-	}), a.value && s("p", {
+	}), o.value && t("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: s(R, { text: [
-			`${V(t)}: ${n}`,
-			r,
-			i
+		children: t(R, { text: [
+			`${V(n)}: ${r}`,
+			i,
+			a
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var un = ({ at: e }) => s("time", {
+var un = ({ at: e }) => t("time", {
 	dateTime: e,
-	title: re(e),
-	children: k(e)
+	title: oe(e),
+	children: I(e)
 });
 // src/contacts/sections/Links.tsx
-function dn({ session: e, revision: t }) {
-	let { data: n } = _(() => y("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return n.value?.links.length ? s("div", {
+function dn({ session: n, revision: i }) {
+	let { data: a } = v(() => N("GET /v1/sessions/{session}/links", { path: { session: n } }), n, i);
+	return a.value?.links.length ? t("div", {
 		class: "contact-links",
-		children: [n.value.links.map(({ name: e, title: t, url: n }) => s("a", {
+		children: [a.value.links.map(({ name: n, title: r, url: i }) => t("a", {
 			class: "button low",
-			href: n,
+			href: i,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [s(C, { size: "small" }), s("span", {
+			children: [t(e, { size: "small" }), t("span", {
 				class: "cut",
-				children: t
+				children: r
 			})]
-		}, e)), !n.value.verified && s("p", {
+		}, n)), !a.value.verified && t("p", {
 			class: "row small-text",
-			children: [s(i, { size: "small" }), z("links.unverified")]
+			children: [t(r, { size: "small" }), z("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
 var er = 2;
 function tr({ contact: e, readOnly: n }) {
-	let r = o(!1), i = o(!1), { busy: a, error: c, run: l } = N(), u = e.notes.data.value?.notes;
-	if (!u || n && u.length === 0) return null;
-	let d = i.value ? u : u.slice(0, er);
-	return s("section", {
+	let r = k(!1), i = k(!1), { busy: a, error: o, run: s } = F(), c = e.notes.data.value?.notes;
+	if (!c || n && c.length === 0) return null;
+	let l = i.value ? c : c.slice(0, er);
+	return t("section", {
 		class: "contact-section contact-notes",
 		children: [
-			s("h2", { children: [z("notes.title"), !n && !r.value && s(t, {
+			t("h2", { children: [z("notes.title"), !n && !r.value && t(h, {
 				bare: !0,
 				small: !0,
-				icon: oe,
+				icon: j,
 				"aria-label": z("notes.addLong"),
 				onClick: () => r.value = !0,
 				children: z("notes.add")
 			})] }),
-			r.value && s(rr, {
+			r.value && t(rr, {
 				busy: a.value,
 				onSave: async (t) => {
-					(!t || await l(() => e.addNote(t))) && (r.value = !1);
+					(!t || await s(() => e.addNote(t))) && (r.value = !1);
 				},
 				onCancel: () => r.value = !1
 			}),
-			s(I, { text: c.value }),
-			d.map((t) => s(nr, {
-				note: t,
-				onDelete: t.deletable && !n ? () => void l(() => e.deleteNote(t.note_id)) : null
-			}, t.note_id)),
-			d.length < u.length && s(t, {
+			t(P, { text: o.value }),
+			l.map((r) => t(nr, {
+				note: r,
+				onDelete: r.deletable && !n ? () => void s(() => e.deleteNote(r.note_id)) : null
+			}, r.note_id)),
+			l.length < c.length && t(h, {
 				bare: !0,
 				small: !0,
 				onClick: () => i.value = !0,
@@ -639,84 +639,84 @@ function tr({ contact: e, readOnly: n }) {
 	});
 }
 function nr({ note: { text: e, author: n, at: r }, onDelete: i }) {
-	let c = o(!1), l = n.startsWith("agent:") ? a(n.slice(6)) : n.replace(/^key:/, "");
-	return s("div", {
+	let a = k(!1), o = n.startsWith("agent:") ? A(n.slice(6)) : n.replace(/^key:/, "");
+	return t("div", {
 		class: "saved-note",
-		children: [s(le, {
+		children: [t(le, {
 			text: e,
 			markdown: !0
-		}), s("div", {
+		}), t("div", {
 			class: "row",
-			children: [s("span", {
+			children: [t("span", {
 				class: "small-text soft grow",
 				children: [
-					l,
+					o,
 					", ",
-					k(r)
+					I(r)
 				]
-			}), i && s(t, {
+			}), i && t(h, {
 				small: !0,
-				...c.value ? {} : {
+				...a.value ? {} : {
 					bare: !0,
-					icon: x,
+					icon: l,
 					iconLabel: z("notes.delete")
 				},
-				onClick: c.value ? i : () => c.value = !0,
-				onBlur: () => c.value = !1,
-				children: c.value && z("notes.confirm")
+				onClick: a.value ? i : () => a.value = !0,
+				onBlur: () => a.value = !1,
+				children: a.value && z("notes.confirm")
 			})]
 		})]
 	});
 }
-function rr({ busy: e, onSave: r, onCancel: i }) {
-	let a = u(null);
-	return n(() => a.current?.focus(), []), s("form", {
+function rr({ busy: e, onSave: n, onCancel: r }) {
+	let i = b(null);
+	return s(() => i.current?.focus(), []), t("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), r(a.current?.value.trim() ?? "");
+			e.preventDefault(), n(i.current?.value.trim() ?? "");
 		},
-		children: [s("textarea", {
-			ref: a,
+		children: [t("textarea", {
+			ref: i,
 			class: "field",
 			rows: 2,
 			dir: "auto",
 			"aria-label": z("notes.text")
-		}), s("div", {
+		}), t("div", {
 			class: "row",
-			children: [s(t, {
+			children: [t(h, {
 				type: "submit",
 				small: !0,
 				disabled: e,
 				children: z("save")
-			}), s(t, {
+			}), t(h, {
 				bare: !0,
 				small: !0,
-				onClick: i,
-				children: D("form.cancel")
+				onClick: r,
+				children: M("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
 function ir({ title: e, contacts: n, action: r, onSelect: i, disabled: a }) {
-	return n.length === 0 ? null : s("section", {
+	return n.length === 0 ? null : t("section", {
 		class: "contact-section",
-		children: [s("h2", { children: e }), s("ul", {
+		children: [t("h2", { children: e }), t("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: n.map((e) => s("li", {
+			children: n.map((e) => t("li", {
 				class: "row",
-				children: [s("div", {
+				children: [t("div", {
 					class: "grow",
-					children: [s("p", {
+					children: [t("p", {
 						class: "cut",
 						dir: "auto",
 						children: B(e)
-					}), s("p", {
+					}), t("p", {
 						class: "cut small-text soft",
 						children: H(e)
 					})]
-				}), i && s(t, {
+				}), i && t(h, {
 					small: !0,
 					disabled: a,
 					"aria-label": `${r}: ${B(e)}`,
@@ -728,212 +728,212 @@ function ir({ title: e, contacts: n, action: r, onSelect: i, disabled: a }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function ar({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: c, onOpen: l, children: u }) {
-	let f = o(null), { busy: p, error: m, run: g } = N(), { value: _ } = e.profile.data, { value: v } = e.profile.problem, y = _?.identifiers ?? [], x = _ ? et(_, n?.attributes) : n?.attributes ?? {}, S = _?.attributes.name ?? n?.name ?? (_ ? B(_) : ""), C = Object.entries(x).filter(([e, t]) => (e !== "name" || t !== S) && !U(e, t, y)), w = !_ && v?.code === "not_allowed" && v.details.field === "through", E = _ !== null && !a, D = (e) => () => f.value = e;
-	return s(b, { children: [
-		s("section", {
+function ar({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: o, onOpen: s, children: c }) {
+	let l = k(null), { busy: u, error: m, run: _ } = F(), { value: v } = e.profile.data, { value: y } = e.profile.problem, b = v?.identifiers ?? [], x = v ? et(v, n?.attributes) : n?.attributes ?? {}, S = v?.attributes.name ?? n?.name ?? (v ? B(v) : ""), C = Object.entries(x).filter(([e, t]) => (e !== "name" || t !== S) && !U(e, t, b)), w = !v && y?.code === "not_allowed" && y.details.field === "through", T = v !== null && !a, E = (e) => () => l.value = e;
+	return t(d, { children: [
+		t("section", {
 			class: "contact-section contact-profile",
-			"data-contact": _?.contact_id,
+			"data-contact": v?.contact_id,
 			children: [
-				s("div", {
+				t("div", {
 					class: "row who",
 					children: [
-						s(A, {
+						t(p, {
 							name: S,
 							class: "big"
 						}),
-						s("div", {
+						t("div", {
 							class: "grow",
-							children: [s("h2", {
+							children: [t("h2", {
 								dir: "auto",
 								children: S
 							}), r]
 						}),
-						E && s(O, {
+						T && t(D, {
 							label: z("menu"),
-							icon: d,
+							icon: g,
 							children: [
-								s(t, {
+								t(h, {
 									bare: !0,
-									onClick: D("edit"),
+									onClick: E("edit"),
 									children: z("edit.title")
 								}),
-								s(t, {
+								t(h, {
 									bare: !0,
-									onClick: D("find"),
+									onClick: E("find"),
 									children: z("merge.find")
 								}),
-								n && s(t, {
+								n && t(h, {
 									bare: !0,
-									onClick: D("link"),
+									onClick: E("link"),
 									children: z("link.title")
 								})
 							]
 						})
 					]
 				}),
-				s("div", {
+				t("div", {
 					class: "contact-actions",
-					children: [i, _ && s(Q, { of: { contact: _.contact_id } })]
+					children: [i, v && t(Q, { of: { contact: v.contact_id } })]
 				}),
-				s("dl", {
+				t("dl", {
 					class: "facts",
 					children: [
-						s(nn, { identifiers: y }),
-						C.map(([e, t]) => s(tn, {
+						t(nn, { identifiers: b }),
+						C.map(([e, n]) => t(tn, {
 							name: e,
-							value: t
+							value: n
 						}, e)),
-						u
+						c
 					]
 				}),
-				s(ce, {
+				t(ce, {
 					label: z("tags.title"),
 					addLabel: z("tags.add"),
-					tags: _?.tags ?? [],
-					available: h(n?.unit),
-					onChange: E ? (t) => void g(() => e.changeTags(t)) : void 0
+					tags: v?.tags ?? [],
+					available: f(n?.unit),
+					onChange: T ? (t) => void _(() => e.changeTags(t)) : void 0
 				}),
-				n && s(dn, {
+				n && t(dn, {
 					session: n.session,
 					revision: n.revision
 				}),
-				w && !a && s("p", {
+				w && !a && t("p", {
 					class: "small-text soft",
 					children: z("notRouted")
 				}),
-				s(I, { text: m.value || (v && !a && !w ? T(v) : "") })
+				t(P, { text: m.value || (y && !a && !w ? ee(y) : "") })
 			]
 		}),
-		s(ir, {
+		t(ir, {
 			title: z("duplicates.title"),
-			contacts: _?.duplicates ?? [],
+			contacts: v?.duplicates ?? [],
 			action: z("merge.go"),
-			onSelect: E ? (e) => f.value = { merge: e } : null
+			onSelect: T ? (e) => l.value = { merge: e } : null
 		}),
-		s(ir, {
+		t(ir, {
 			title: z("members.title"),
-			contacts: _?.members ?? [],
+			contacts: v?.members ?? [],
 			action: z("members.split"),
-			disabled: p.value,
-			onSelect: E ? (t) => void g(() => e.split(t.contact_id)) : null
+			disabled: u.value,
+			onSelect: T ? (t) => void _(() => e.split(t.contact_id)) : null
 		}),
-		s(on, {
+		t(on, {
 			contact: e,
 			session: n?.session,
-			selected: c,
-			onOpen: l
+			selected: o,
+			onOpen: s
 		}),
-		s(tr, {
+		t(tr, {
 			contact: e,
 			readOnly: a
 		}),
-		s(or, {
+		t(or, {
 			contact: e,
 			conversation: n,
-			open: f.value,
-			onChange: (e) => f.value = e
+			open: l.value,
+			onChange: (e) => l.value = e
 		})
 	] });
 }
-function or({ contact: e, conversation: t, open: n, onChange: r }) {
-	let { value: i } = e.profile.data, a = () => r(null);
-	if (!n || !i) return null;
-	if (n === "edit") return s(it, {
+function or({ contact: e, conversation: n, open: r, onChange: i }) {
+	let { value: a } = e.profile.data, o = () => i(null);
+	if (!r || !a) return null;
+	if (r === "edit") return t(it, {
 		contact: e,
-		profile: i,
-		onClose: a
+		profile: a,
+		onClose: o
 	});
-	if (typeof n == "object") return s(lt, {
+	if (typeof r == "object") return t(lt, {
 		contact: e,
-		profile: i,
-		other: n.merge,
-		onClose: a
+		profile: a,
+		other: r.merge,
+		onClose: o
 	});
-	let o = async ({ contact_id: e }) => {
-		t && await Z(t.session, e), t?.onLinked?.(e), a();
-	}, c = n === "link";
-	return s(ct, {
+	let s = async ({ contact_id: e }) => {
+		n && await Z(n.session, e), n?.onLinked?.(e), o();
+	}, c = r === "link";
+	return t(ct, {
 		title: z(c ? "link.title" : "merge.find"),
 		hint: c ? z("link.hint") : "",
 		action: z(c ? "link.go" : "merge.next"),
-		except: i.contact_id,
-		onSelect: c ? o : async (e) => r({ merge: e }),
-		onClose: a
+		except: a.contact_id,
+		onSelect: c ? s : async (e) => i({ merge: e }),
+		onClose: o
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function sr({ summary: e, conversation: n, actions: i, onOpen: a, onClose: o }) {
-	let { busy: c, error: u, run: d } = N(), f = async (t) => {
-		await d(() => Z(t, e.contact_id)) && o();
+function sr({ summary: e, conversation: r, actions: i, onOpen: a, onClose: o }) {
+	let { busy: s, error: c, run: l } = F(), u = async (t) => {
+		await l(() => Z(t, e.contact_id)) && o();
 	};
-	return s(se, {
+	return t(n, {
 		label: B(e),
 		class: "form-dialog contact-dialog",
 		onClose: o,
-		children: [l.value ? s(cr, {
+		children: [S.value ? t(cr, {
 			id: e.contact_id,
 			actions: i,
 			onOpen: a
-		}) : s(lr, {
+		}) : t(lr, {
 			summary: e,
 			actions: i
-		}), s("div", {
+		}), t("div", {
 			class: "contact-section",
-			children: [s(I, { text: u.value }), s("div", {
+			children: [t(P, { text: c.value }), t("div", {
 				class: "row actions",
-				children: [s(t, {
+				children: [t(h, {
 					onClick: o,
-					children: D("form.close")
-				}), n && s(t, {
-					disabled: c.value,
-					onClick: () => void f(n.session),
-					children: s("span", {
+					children: M("form.close")
+				}), r && t(h, {
+					disabled: s.value,
+					onClick: () => void u(r.session),
+					children: t("span", {
 						class: "cut",
-						children: z("link.named", { name: r(n.name) })
+						children: z("link.named", { name: m(r.name) })
 					})
 				})]
 			})]
 		})]
 	});
 }
-function cr({ id: e, actions: t, onOpen: n }) {
-	return s(ar, {
+function cr({ id: e, actions: n, onOpen: r }) {
+	return t(ar, {
 		contact: X(e),
-		actions: t,
-		onOpen: n
+		actions: n,
+		onOpen: r
 	});
 }
-function lr({ summary: e, actions: t }) {
-	let n = B(e);
-	return s("section", {
+function lr({ summary: e, actions: n }) {
+	let r = B(e);
+	return t("section", {
 		class: "contact-section",
 		children: [
-			s("div", {
+			t("div", {
 				class: "row who",
-				children: [s(A, {
-					name: n,
+				children: [t(p, {
+					name: r,
 					class: "big"
-				}), s("div", {
+				}), t("div", {
 					class: "grow",
-					children: [s("h2", {
+					children: [t("h2", {
 						dir: "auto",
-						children: n
-					}), s("p", {
+						children: r
+					}), t("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(r).join(", ")
+						children: e.names.slice(1).map(m).join(", ")
 					})]
 				})]
 			}),
-			s("div", {
+			t("div", {
 				class: "contact-actions",
-				children: t
+				children: n
 			}),
-			s("dl", {
+			t("dl", {
 				class: "facts",
-				children: s(nn, { identifiers: e.identifiers })
+				children: t(nn, { identifiers: e.identifiers })
 			}),
-			s("p", {
+			t("p", {
 				class: "small-text soft",
 				children: z("summaryOnly")
 			})

@@ -1,10 +1,10 @@
-import { $t as e, A as t, An as n, B as r, Bn as i, C as a, Cn as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, Ft as m, Hn as h, Ht as g, I as _, In as v, It as y, Jt as b, K as x, Kt as S, L as C, Ln as ee, Lt as w, M as T, Mn as E, Mt as D, N as te, Nn as O, Nt as k, O as A, On as ne, Ot as re, P as ie, Pn as ae, Pt as j, Q as oe, R as se, Rt as ce, S as le, Sn as ue, St as de, T as fe, Tn as pe, Tt as me, U as M, Ut as N, Vn as P, Vt as he, W as F, Xt as ge, Z as _e, Zt as et, _ as tt, _n as nt, _t as rt, a as it, at, b as ot, bn as st, bt as ct, c as lt, cn as ut, d as dt, dn as I, en as L, f as ft, fn as pt, ft as mt, g as ht, gn as gt, h as _t, ht as en, j as R, jn as z, jt as B, k as tn, kn as nn, l as rn, ln as an, mt as on, o as sn, ot as cn, p as ln, pn as V, pt as un, qt as dn, rn as fn, rt as pn, s as mn, sn as hn, st as gn, un as _n, ut as er, vt as tr, w as nr, wt as rr, x as ir, xn as ar, xt as or, y as sr, yt as cr } from "./shared.js";
-import { _ as lr, a as ur, b as dr, d as fr, f as pr, g as mr, h as hr, l as gr, m as _r, n as ei, o as ti, p as ni, r as ri, s as ii, t as ai, u as oi, v as si, y as H } from "./channels.js";
-import { i as ci, n as li, o as ui, r as di, s as fi, t as pi } from "./contacts.js";
-import { n as mi, t as hi } from "./labels.js";
-import { A as gi, C as _i, D as ea, O as ta, S as na, T as ra, _ as ia, a as aa, c as oa, g as sa, i as ca, j as la, k as ua, m as da, n as fa, r as pa, s as ma, t as ha, v as ga, w as _a, x as eo, y as to } from "./talk.js";
+import { A as e, An as t, At as n, B as r, Bt as i, C as a, Ct as o, D as s, Dn as c, Dt as l, E as u, En as d, Et as f, F as p, Fn as m, Ft as h, Gn as g, Gt as _, H as v, Hn as y, Ht as b, I as x, In as S, It as C, J as w, Kn as T, Kt as E, L as ee, Ln as D, Lt as O, M as k, Mn as te, Mt as ne, N as re, Nn as ie, O as ae, On as A, Ot as oe, P as j, Pn as se, Qt as ce, R as le, Rn as M, Rt as N, S as ue, Sn as de, St as fe, T as pe, Tn as me, Tt as he, V as ge, Vn as P, Vt as F, W as _e, X as et, Xt as I, Zt as tt, _ as nt, _n as rt, _t as it, a as at, an as ot, b as st, c as ct, cn as lt, d as ut, dt, en as ft, f as pt, fn as mt, g as ht, gn as L, gt, h as _t, hn as en, in as R, j as z, jn as B, jt as V, k as tn, kt as nn, l as rn, lt as an, mn as on, mt as sn, nt as cn, o as ln, p as un, pn as dn, q as H, qn as fn, qt as pn, s as mn, st as hn, tn as gn, tt as _n, ut as er, vn as U, vt as tr, wt as nr, x as rr, xn as ir, xt as ar, y as or, yt as sr, zn as cr, zt as lr } from "./shared.js";
+import { _ as ur, a as dr, b as fr, d as pr, f as mr, g as hr, h as gr, l as _r, m as ei, n as ti, o as ni, p as ri, r as ii, s as ai, t as oi, u as si, v as ci, y as W } from "./channels.js";
+import { i as li, n as ui, o as di, r as fi, s as pi, t as mi } from "./contacts.js";
+import { n as hi, t as gi } from "./labels.js";
+import { C as _i, D as ea, E as ta, S as na, T as ra, _ as ia, a as aa, c as oa, g as sa, i as ca, m as la, n as ua, r as da, s as fa, t as pa, v as ma, w as ha, x as ga, y as _a } from "./talk.js";
 // src/desk/i18n.ts
-var U = ue({
+var G = c({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -251,7 +251,7 @@ var U = ue({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => ar(() => import("./desk-de.js"), [], import.meta.url) }), W = (e) => e || U("customer.unknown"), G = {
+}, { de: () => d(() => import("./desk-de.js"), [], import.meta.url) }), K = (e) => e || G("customer.unknown"), q = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -270,174 +270,174 @@ var U = ue({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, no = [
+}, eo = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], ro = new ge("localStorage", "holdfast.desk."), io = E(ro.get("keys") ?? {}), K = (e) => io.value[e] ?? G[e];
-function ao(e, t) {
-	let n = Object.keys(G);
-	if (t && n.some((n) => n !== e && K(n) === t)) return !1;
-	let { [e]: r, ...i } = io.value;
-	return io.value = t && t !== G[e] ? {
+], to = new ft("localStorage", "holdfast.desk."), no = D(to.get("keys") ?? {}), J = (e) => no.value[e] ?? q[e];
+function ro(e, t) {
+	let n = Object.keys(q);
+	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
+	let { [e]: r, ...i } = no.value;
+	return no.value = t && t !== q[e] ? {
 		...i,
 		[e]: t
-	} : i, ro.set("keys", io.value), !0;
+	} : i, to.set("keys", no.value), !0;
 }
-var oo = {
+var io = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function so({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function ao({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = oo[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = io[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function co(e) {
-	let t = so(e);
+function oo(e) {
+	let t = ao(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(G).find((e) => K(e) === t);
+	let r = Object.keys(q).find((e) => J(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function lo({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return U("why.preferred");
-	let i = ce(r);
+function so({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return G("why.preferred");
+	let i = b(r);
 	return [
-		t > 1 ? U("why.first", {
+		t > 1 ? G("why.first", {
 			count: t,
-			idle: V(n)
-		}) : U("why.only"),
-		i && U("why.skills", { skills: i }),
-		e > 1 && U("why.expanded", { tier: e })
+			idle: U(n)
+		}) : G("why.only"),
+		i && G("why.skills", { skills: i }),
+		e > 1 && G("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function q({ mode: e, from: t, nick: n }, r) {
-	return e ? U(`offer.${e}`, { name: t ? o(u(t)) : U("offer.colleague") }) : U(r, { name: r === "title.offer" ? W(n) : o(W(n)) });
+function Y({ mode: e, from: t, nick: n }, r) {
+	return e ? G(`offer.${e}`, { name: t ? A(V(t)) : G("offer.colleague") }) : G(r, { name: r === "title.offer" ? K(n) : A(K(n)) });
 }
-function uo({ offer: e, rings: n, onAccept: r, onDecline: i }) {
-	let { nick: a, service: s, queue: l, since: d, afterwards: f, agents: m = [], deadline: h, heard: g, mode: _, reasons: v, channel: y } = e, b = e.note || e.summary || e.first, x = Date.parse(h), S = Math.max(0, Math.ceil((x - c.value) / 1e3)), C = W(a), ee = [s && w(s), j(l)].filter((e, t, n) => e && n.indexOf(e) === t), T = m.map(u).join(", "), E = p("span", {
+function co({ offer: e, rings: t, onAccept: r, onDecline: i }) {
+	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m, channel: h } = e, g = e.note || e.summary || e.first, _ = Date.parse(d), v = Math.max(0, Math.ceil((_ - z.value) / 1e3)), y = K(a), b = [o && F(o), N(s)].filter((e, t, n) => e && n.indexOf(e) === t), x = u.map(V).join(", "), S = n("span", {
 		class: "left",
-		children: [S, p("span", {
+		children: [v, n("span", {
 			class: "unseen",
-			children: [" ", U("offer.left")]
+			children: [" ", G("offer.left")]
 		})]
-	}), D = p("div", {
+	}), C = n("div", {
 		class: "tide",
-		style: { "--t": (x - c.value) / Math.max(1, x - g) }
+		style: { "--t": (_ - z.value) / Math.max(1, _ - f) }
 	});
-	return n ? p("li", {
-		class: `offer rings ${_ || v ? "explained" : ""}`,
+	return t ? n("li", {
+		class: `offer rings ${p || m ? "explained" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			p("div", {
+			n("div", {
 				class: "row",
-				children: [p("div", {
+				children: [n("div", {
 					class: "grow",
-					children: [p("b", {
+					children: [n("b", {
 						dir: "auto",
-						children: C
-					}), p("p", {
+						children: y
+					}), n("p", {
 						class: "row small-text soft",
-						children: [y ? p(H, { channel: y }) : p(rr, { size: "small" }), p("span", {
+						children: [h ? n(W, { channel: h }) : n(oe, { size: "small" }), n("span", {
 							class: "cut",
-							children: ee.join(", ")
+							children: b.join(", ")
 						})]
 					})]
-				}), E]
+				}), S]
 			}),
-			_ && p("b", { children: q(e, "title.offer") }),
-			b && p("p", {
+			p && n("b", { children: Y(e, "title.offer") }),
+			g && n("p", {
 				class: "first",
 				dir: "auto",
-				title: b,
-				children: b
+				title: g,
+				children: g
 			}),
-			f && p("p", {
+			l && n("p", {
 				class: "small-text",
-				children: U("offer.afterwards")
+				children: G("offer.afterwards")
 			}),
-			!f && !_ && (d || T) && p("p", {
+			!l && !p && (c || x) && n("p", {
 				class: "small-text soft",
 				children: [
-					d && U("offer.waits", { time: V(A(d)) }),
+					c && G("offer.waits", { time: U(k(c)) }),
 					" ",
-					T && U("offer.before", { names: o(T) })
+					x && G("offer.before", { names: A(x) })
 				]
 			}),
-			v && !_ && p("p", {
+			m && !p && n("p", {
 				class: "small-text soft why-me",
 				children: [
-					p("b", { children: U("why.title") }),
+					n("b", { children: G("why.title") }),
 					" ",
-					lo(v)
+					so(m)
 				]
 			}),
-			p("div", {
+			n("div", {
 				class: "row",
-				children: [p(t, {
+				children: [n(j, {
 					primary: !0,
 					class: "grow",
 					onClick: r,
 					children: [
-						U("offer.accept"),
+						G("offer.accept"),
 						" ",
-						p("kbd", { children: K("accept") })
+						n("kbd", { children: J("accept") })
 					]
-				}), p(t, {
+				}), n(j, {
 					onClick: i,
-					children: U("offer.decline")
+					children: G("offer.decline")
 				})]
 			}),
-			D
+			C
 		]
-	}) : p("li", {
+	}) : n("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			p("b", {
+			n("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [ee.join(", "), b].filter(Boolean).join("\n"),
-				children: _ ? `${U(`invite.${_}`)}: ${C}` : C
+				title: [b.join(", "), g].filter(Boolean).join("\n"),
+				children: p ? `${G(`invite.${p}`)}: ${y}` : y
 			}),
-			p(H, {
-				channel: y,
+			n(W, {
+				channel: h,
 				bare: !0
 			}),
-			E,
-			p(t, {
+			S,
+			n(j, {
 				small: !0,
-				"aria-label": U("offer.acceptWhom", { name: C }),
+				"aria-label": G("offer.acceptWhom", { name: y }),
 				onClick: r,
-				children: U("offer.accept")
+				children: G("offer.accept")
 			}),
-			p(t, {
+			n(j, {
 				bare: !0,
 				small: !0,
-				iconLabel: U("offer.declineWhom", { name: C }),
-				icon: F,
+				iconLabel: G("offer.declineWhom", { name: y }),
+				icon: w,
 				onClick: i
 			}),
-			D
+			C
 		]
 	});
 }
-function fo(e, t, n) {
+function lo(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -467,7 +467,7 @@ function fo(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var po = {
+var uo = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -497,13 +497,13 @@ var po = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, J = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, mo = (e) => e.overdue !== null && J(e);
-function ho(e, t, n) {
+}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, fo = (e) => e.overdue !== null && X(e);
+function po(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...po,
+				...uo,
 				service: e,
 				channel: n,
 				unit: o,
@@ -514,23 +514,23 @@ function ho(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return rs(e, t.party, n);
-		case "left": return is(e, t, n);
+		case "joined": return ts(e, t.party, n);
+		case "left": return ns(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: cs(e.here, t.party, { away: t.type === "away" })
+			here: os(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return as(e, t);
-		case "notice": return ss(e, t);
-		case "attachment_pending": return as(e, {
+		case "message": return rs(e, t);
+		case "notice": return as(e, t);
+		case "attachment_pending": return rs(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return _o(e, t.of, t.text, t.seq);
-		case "message_deleted": return _o(e, t.of, "");
-		case "message_redacted": return es(e, t);
+		case "message_edited": return ho(e, t.of, t.text, t.seq);
+		case "message_deleted": return ho(e, t.of, "");
+		case "message_redacted": return go(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -542,7 +542,7 @@ function ho(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: ls(e.data, t.set, t.removed)
+			data: ss(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -556,7 +556,7 @@ function ho(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return ts(e, t, n);
+		case "assigned": return _o(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -578,9 +578,9 @@ function ho(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? go(r, t.at) : r;
+			return t.agent === n ? mo(r, t.at) : r;
 		}
-		case "stopped": return go(e, t.at);
+		case "stopped": return mo(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -590,17 +590,17 @@ function ho(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return ns(e, t, n);
+		case "reply_deadline_missed": return es(e, t, n);
 		default: return t.type, e;
 	}
 }
-var go = (e, t) => e.phase === "done" ? e : {
+var mo = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, _o = (e, t, n, r) => e.last && e.last.seq === t ? {
+}, ho = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
@@ -608,7 +608,7 @@ var go = (e, t) => e.phase === "done" ? e : {
 		...r && { edit: r }
 	}
 } : e;
-function es(e, { of: t, ranges: n }) {
+function go(e, { of: t, ranges: n }) {
 	let r = e.notes.map((e) => e.seq === t ? {
 		...e,
 		text: ht(e.text, n)
@@ -622,7 +622,7 @@ function es(e, { of: t, ranges: n }) {
 		} : i
 	};
 }
-function ts(e, t, n) {
+function _o(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -632,10 +632,10 @@ function ts(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function ns(e, t, n) {
+function es(e, t, n) {
 	let r = {
 		...e,
-		...fo(e, t, n)
+		...lo(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -644,9 +644,9 @@ function ns(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? go(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? mo(r, t.at) : r;
 }
-function rs(e, t, n) {
+function ts(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -664,17 +664,17 @@ function rs(e, t, n) {
 		here: r
 	};
 }
-function is(e, { party: t, reason: n, at: r }, i) {
+function ns(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? go(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? mo(o, r) : o;
 }
-function as(e, t) {
-	let n = os(e, t);
+function rs(e, t) {
+	let n = is(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -692,7 +692,7 @@ function as(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function os(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+function is(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
 	if (a !== void 0 && a !== "all") return e;
 	let s = e.here.get(n), c = {
 		...e,
@@ -713,37 +713,37 @@ function os(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) 
 		overdue: null
 	} : e;
 }
-function ss(e, t) {
+function as(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : _o(e, t.attachment, t.name);
-	if (t.kind === "file") return as(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : ho(e, t.attachment, t.name);
+	if (t.kind === "file") return rs(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return tt(t) ? {
+	if (t.kind !== "nick") return nt(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = cs(e.here, n, { nick: r });
+	let { nick: r } = t, i = os(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function cs(e, t, n) {
+function os(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function ls(e, t = {}, n = []) {
+function ss(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -752,55 +752,55 @@ function ls(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var us = E(document.hasFocus()), ds = () => {
-	us.value = document.hasFocus();
+var cs = D(document.hasFocus()), ls = () => {
+	cs.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, ds);
-document.addEventListener("visibilitychange", ds);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ls);
+document.addEventListener("visibilitychange", ls);
 // src/desk/alarm/bell.ts
-var fs = 3, ps = 120, ms = [[659, 0], [880, .16]], hs = E(!1), Y = null;
-function gs() {
-	if (!(Y ??= typeof AudioContext > "u" ? null : new AudioContext()) || Y.state === "running") return;
-	let { state: e } = Y;
-	Y.resume().then(() => {
-		hs.value = !1;
-	}), hs.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var us = 3, ds = 120, fs = [[659, 0], [880, .16]], ps = D(!1), Z = null;
+function ms() {
+	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
+	let { state: e } = Z;
+	Z.resume().then(() => {
+		ps.value = !1;
+	}), ps.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function _s(e, t, n) {
-	if (!Y) return null;
-	let r = Y.createOscillator(), i = Y.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Y.destination), r.start(e), r.stop(e + .5), r;
+function hs(e, t, n) {
+	if (!Z) return null;
+	let r = Z.createOscillator(), i = Z.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
 }
-function ec(e, t) {
-	gs();
-	let n = Y?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ps); i += fs) for (let [e, a] of ms) r.push(_s(n + i + a, e, t));
+function gs(e, t) {
+	ms();
+	let n = Z?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), ds); i += us) for (let [e, a] of fs) r.push(hs(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function tc(e) {
-	gs(), _s(Y?.currentTime ?? 0, 587, e / 2);
+function _s(e) {
+	ms(), hs(Z?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var nc = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${me}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, rc = {
-	calm: nc("#0b5f74", "#fff"),
-	unread: nc("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: nc("#d23a2b", "#fff")
+var ec = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${nn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, tc = {
+	calm: ec("#0b5f74", "#fff"),
+	unread: ec("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: ec("#d23a2b", "#fff")
 };
-function ic(e, t) {
+function nc(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== rc[e] && (n.href = rc[e]);
+	n && n.href !== tc[e] && (n.href = tc[e]);
 }
 // src/desk/alarm/tabs.ts
-var ac = class {
-	constructor(t) {
-		e(this, "isFirst", !navigator.locks), e(this, "id", fn()), e(this, "looked", new Set()), e(this, "channel", void 0), e(this, "ended", new AbortController());
-		let n = `holdfast.desk.${t}`, { signal: r } = this.ended;
-		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(n), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
-		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: r });
-		window.addEventListener("pagehide", () => this.tell({ looked: !1 }), { signal: r }), this.tell({ asks: !0 }), navigator.locks?.request(n, { signal: r }, () => (this.isFirst = !0, new Promise((e) => r.addEventListener("abort", () => e())))).catch(() => {});
+var rc = class {
+	constructor(e) {
+		R(this, "isFirst", !navigator.locks), R(this, "id", lt()), R(this, "looked", new Set()), R(this, "channel", void 0), R(this, "ended", new AbortController());
+		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
+		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
+		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
+		window.addEventListener("pagehide", () => this.tell({ looked: !1 }), { signal: n }), this.tell({ asks: !0 }), navigator.locks?.request(t, { signal: n }, () => (this.isFirst = !0, new Promise((e) => n.addEventListener("abort", () => e())))).catch(() => {});
 	}
 	get isLookedAt() {
 		return document.hasFocus() || this.looked.size > 0;
@@ -818,52 +818,52 @@ var ac = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, oc = 1e4, sc = new ge("localStorage", "holdfast.desk."), X = {
+}, ic = 1e4, ac = new ft("localStorage", "holdfast.desk."), Q = {
 	off: 0,
 	low: .06,
 	full: .25
-}, Z = E(sc.get("loudness") ?? "full");
-function cc() {
+}, $ = D(ac.get("loudness") ?? "full");
+function oc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function lc(e) {
-	let t = new ac(e.agent), r = new Map(), i = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, gs, { signal: i.signal });
-	let a = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ec(r, X[Z.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? uc(n) : null;
+function sc(e) {
+	let t = new rc(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ms, { signal: r.signal });
+	let i = (n) => {
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? gs(r, Q[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? cc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, o = z(() => {
+	}, a = S(() => {
 		let t = e.offers.value;
-		for (let e of t) r.has(e.reservation) || r.set(e.reservation, a(e));
-		for (let [e, n] of r) t.some((t) => t.reservation === e) || (n(), r.delete(e));
-	}), s = n(() => [...e.conversations.value.values()].filter((t) => !us.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), c = s.peek(), l = 0, u = z(() => {
-		let n = s.value;
-		n > c && e.isSettled && t.isFirst && Date.now() - l > oc && (l = Date.now(), tc(X[Z.peek()])), c = n;
-	}), d = n(() => [...e.conversations.value.values()].filter(({ facts: e }) => mo(e.value)).length), f = d.peek(), p = z(() => {
-		d.value > f && e.isSettled && t.isFirst && tc(X[Z.peek()]), f = d.value;
-	}), m = z(() => {
+		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
+		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
+	}), o = m(() => [...e.conversations.value.values()].filter((t) => !cs.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = S(() => {
+		let n = o.value;
+		n > s && e.isSettled && t.isFirst && Date.now() - c > ic && (c = Date.now(), _s(Q[$.peek()])), s = n;
+	}), u = m(() => [...e.conversations.value.values()].filter(({ facts: e }) => fo(e.value)).length), d = u.peek(), f = S(() => {
+		u.value > d && e.isSettled && t.isFirst && _s(Q[$.peek()]), d = u.value;
+	}), p = S(() => {
 		let [t] = e.offers.value;
-		if (t) return ic("rings", q(t, "title.offer"));
-		let n = s.value;
-		ic(n ? "unread" : "calm", n ? U("title.unread", { count: n }) : U("title.calm"));
+		if (t) return nc("rings", Y(t, "title.offer"));
+		let n = o.value;
+		nc(n ? "unread" : "calm", n ? G("title.unread", { count: n }) : G("title.calm"));
 	});
 	return () => {
 		for (let e of [
-			o,
-			u,
+			a,
+			l,
+			f,
 			p,
-			m,
-			...r.values()
+			...n.values()
 		]) e();
-		i.abort(), t.stop();
+		r.abort(), t.stop();
 	};
 }
-function uc(e) {
+function cc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = q(e, "notify.offer");
+	let i = Y(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -875,13 +875,13 @@ function uc(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var dc = [
+var lc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function fc(e) {
+function uc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -889,240 +889,240 @@ function fc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? U(t[e]) : e;
+	return Object.hasOwn(t, e) ? G(t[e]) : e;
 }
-var pc = () => B.value?.reasons.length ? B.value.reasons : dc;
-function mc({ desk: e, onCommands: n }) {
-	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? U("own.ready") : U("own.notReady")}${!a && r?.reason && !i ? `: ${fc(r.reason)}` : ""}`;
-	return p("header", { children: [
-		p("span", {
+var dc = () => h.value?.reasons.length ? h.value.reasons : lc;
+function fc({ desk: e, onCommands: t }) {
+	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? G("own.ready") : G("own.notReady")}${!a && r?.reason && !i ? `: ${uc(r.reason)}` : ""}`;
+	return n("header", { children: [
+		n("span", {
 			class: "own",
-			children: [p(t, {
+			children: [n(j, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": a,
-				title: U(a ? "own.rest" : "own.go"),
+				title: G(a ? "own.rest" : "own.go"),
 				onClick: () => {
-					cc(), e.go(a ? "not_ready" : "ready");
+					oc(), e.go(a ? "not_ready" : "ready");
 				},
-				children: [p("span", { class: `dot ${a && o ? "on" : ""}` }), p("span", {
+				children: [n("span", { class: `dot ${a && o ? "on" : ""}` }), n("span", {
 					class: "cut",
-					children: o || !r ? p("b", { children: s }) : U("own.unsure", { state: s })
+					children: o || !r ? n("b", { children: s }) : G("own.unsure", { state: s })
 				})]
-			}), p(ft, {
-				label: U("own.menu"),
-				icon: x,
-				children: [p(t, {
+			}), n(pt, {
+				label: G("own.menu"),
+				icon: et,
+				children: [n(j, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: U("own.ready")
-				}), pc().map((n) => p(t, {
+					children: G("own.ready")
+				}), dc().map((t) => n(j, {
 					bare: !0,
-					onClick: () => void e.go("not_ready", n),
+					onClick: () => void e.go("not_ready", t),
 					children: [
-						U("own.notReady"),
+						G("own.notReady"),
 						": ",
-						fc(n)
+						uc(t)
 					]
-				}, n))]
+				}, t))]
 			})]
 		}),
-		p("span", { class: "grow" }),
-		p(t, {
+		n("span", { class: "grow" }),
+		n(j, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: un,
-			onClick: n,
-			children: [p("span", {
+			icon: it,
+			onClick: t,
+			children: [n("span", {
 				class: "unseen",
-				children: U("commands.title")
-			}), p("kbd", { children: K("commands") })]
+				children: G("commands.title")
+			}), n("kbd", { children: J("commands") })]
 		})
 	] });
 }
-function hc({ desk: e }) {
-	let { state: n, reason: r } = e.own.value ?? {};
-	return n !== "not_ready" || r !== "no_answer" ? null : p("div", {
+function pc({ desk: e }) {
+	let { state: t, reason: r } = e.own.value ?? {};
+	return t !== "not_ready" || r !== "no_answer" ? null : n("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [p("p", { children: U("own.noAnswer") }), p(t, {
+		children: [n("p", { children: G("own.noAnswer") }), n(j, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: U("own.go")
+			children: G("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var gc = "agent ", _c = "queue ", el = "step ";
-function tl(e) {
-	let { value: t } = B;
+var mc = "agent ", hc = "queue ", gc = "step ";
+function _c(e) {
+	let { value: t } = h;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: _c + e,
-		label: j(e),
-		group: U("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== S.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: gc + e,
+		value: hc + e,
+		label: N(e),
+		group: G("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== I.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: mc + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(j).join(", ")].filter(Boolean).join(" · "),
-		group: U("transfer.colleague")
-	})), i = (y(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: el + e,
+		hint: [t && t !== e && e, n.map(N).join(", ")].filter(Boolean).join(" · "),
+		group: G("transfer.colleague")
+	})), a = (i(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: gc + e,
 		label: t,
-		group: U("transfer.step")
+		group: G("transfer.step")
 	}));
 	return [
 		...n,
-		...i,
+		...a,
 		...r
 	];
 }
-var nl = "transfer";
-function rl({ one: e }) {
-	let n = f(""), r = f(""), i = e.draft("transfer"), a = f(!0), s = tl(e.facts.value.service), c = s.some(({ value: e }) => e.startsWith(el)), l = (t) => {
-		let c = new FormData(t), l = String(c.get("target") ?? "").trim(), u = aa(s, l) ?? s.find(({ value: e }) => e.slice(6).toLowerCase() === l.toLowerCase());
-		if (s.length && !u) {
-			let e = s.map(({ label: e }) => o(e)).slice(0, 8);
-			r.value = U("transfer.unknown", {
-				name: o(l),
+var el = "transfer";
+function tl({ one: e }) {
+	let t = B(""), r = B(""), i = e.draft("transfer"), a = B(!0), o = _c(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(gc)), c = (n) => {
+		let s = new FormData(n), c = String(s.get("target") ?? "").trim(), l = aa(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (o.length && !l) {
+			let e = o.map(({ label: e }) => A(e)).slice(0, 8);
+			r.value = G("transfer.unknown", {
+				name: A(c),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let d = function(e, t) {
-			return e.startsWith(el) ? {
+		let u = function(e, t) {
+			return e.startsWith(gc) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(gc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(u?.value ?? `${c.get("kind")} ${l}`, a.value);
+			} : e.startsWith(mc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(l?.value ?? `${s.get("kind")} ${c}`, a.value);
 		e.forget("transfer"), i.value.trim() && e.model.thread.post({
 			op: "note",
 			text: i.value.trim()
 		}), e.model.thread.post({
 			op: "transfer",
-			...d
-		}), i.value = "", n.value = "", r.value = "", t.closest("[popover]")?.hidePopover();
+			...u
+		}), i.value = "", t.value = "", r.value = "", n.closest("[popover]")?.hidePopover();
 	};
-	return p(ft, {
-		id: nl,
-		label: U("transfer.go"),
-		icon: tr,
+	return n(pt, {
+		id: el,
+		label: G("transfer.go"),
+		icon: fe,
 		worded: !0,
 		form: !0,
-		children: p("form", {
+		children: n("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!B.value && p(R, {
-					label: U("transfer.kind"),
+				!h.value && n(p, {
+					label: G("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: U("transfer.queue")
+						label: G("transfer.queue")
 					}, {
 						value: "agent",
-						label: U("transfer.colleague")
+						label: G("transfer.colleague")
 					}]
 				}),
-				p(pa, {
+				n(da, {
 					name: "target",
-					label: U(c ? "transfer.toOrStep" : B.value ? "transfer.to" : "transfer.name"),
-					choices: s,
-					text: n.value,
+					label: G(s ? "transfer.toOrStep" : h.value ? "transfer.to" : "transfer.name"),
+					choices: o,
+					text: t.value,
 					onText: (e) => {
-						n.value = e, r.value = "";
+						t.value = e, r.value = "";
 					},
 					trouble: r.value
 				}),
-				aa(s, n.value)?.value.startsWith(el) && p("label", {
+				aa(o, t.value)?.value.startsWith(gc) && n("label", {
 					class: "row",
-					children: [p("input", {
+					children: [n("input", {
 						type: "checkbox",
 						checked: a.value,
 						onChange: ({ currentTarget: e }) => a.value = e.checked
-					}), U("transfer.return")]
+					}), G("transfer.return")]
 				}),
-				p(R, {
-					label: U("transfer.note"),
+				n(p, {
+					label: G("transfer.note"),
 					name: "word",
 					lines: 2,
 					value: i.value,
 					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				p(t, {
+				n(j, {
 					type: "submit",
 					primary: !0,
-					children: U("transfer.go")
+					children: G("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var il = "finish";
-function al({ one: e, hidden: n }) {
-	let { service: i, disposition: a } = e.facts.value, s = f(""), c = function(e) {
-		return (B.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var nl = "finish";
+function rl({ one: e, hidden: t }) {
+	let { service: r, disposition: i } = e.facts.value, a = B(""), o = function(e) {
+		return (h.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: m(e)
+			label: lr(e)
 		}));
-	}(i), l = e.draft("result"), u = e.draft("finish"), d = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), h = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = aa(c, n);
-		if (n && c.length && !r) {
-			let e = c.map(({ label: e }) => o(e)).slice(0, 8);
-			s.value = U("finish.unknown", {
-				name: o(n),
+	}(r), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = aa(o, n);
+		if (n && o.length && !r) {
+			let e = o.map(({ label: e }) => A(e)).slice(0, 8);
+			a.value = G("finish.unknown", {
+				name: A(n),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let i = r?.value ?? n, a = String(new FormData(t).get("note") ?? "").trim();
+		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
 		e.model.thread.post({
 			op: "conclude",
 			...i ? { disposition: i } : {},
-			...a ? { note: a } : {}
+			...s ? { note: s } : {}
 		});
 	};
-	return p("section", {
-		hidden: n,
-		children: [p("h2", { children: U("finish.title") }), p("form", {
-			id: il,
+	return n("section", {
+		hidden: t,
+		children: [n("h2", { children: G("finish.title") }), n("form", {
+			id: nl,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), h(e.currentTarget);
+				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				p(pa, {
+				n(da, {
 					name: "disposition",
-					label: U("finish.result"),
-					choices: c,
-					text: l.value,
-					hint: a && m(a),
+					label: G("finish.result"),
+					choices: o,
+					text: s.value,
+					hint: i && lr(i),
 					onText: (e) => {
-						l.value = e, s.value = "";
+						s.value = e, a.value = "";
 					},
-					trouble: s.value
+					trouble: a.value
 				}),
-				p(R, {
-					label: U("finish.note"),
+				n(p, {
+					label: G("finish.note"),
 					name: "note",
 					lines: 2,
-					value: u.value,
-					onInput: ({ currentTarget: e }) => u.value = e.value
+					value: c.value,
+					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				p(t, {
+				n(j, {
 					type: "submit",
-					icon: r,
-					disabled: d,
+					icon: _e,
+					disabled: l,
 					children: [
-						d ? st("talk.sending") : U("finish.go"),
+						l ? me("talk.sending") : G("finish.go"),
 						" ",
-						p("kbd", { children: K("finish") })
+						n("kbd", { children: J("finish") })
 					]
 				})
 			]
@@ -1130,10 +1130,10 @@ function al({ one: e, hidden: n }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function ol(e, { consult: t, mode: n, agent: r }) {
+function il(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: U(`colleague.${e}Whom`, { name: u(r) }),
+		label: G(`colleague.${e}Whom`, { name: V(r) }),
 		run: t
 	});
 	return [
@@ -1152,326 +1152,224 @@ function ol(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function sl({ one: e, consult: n }) {
+function al({ one: e, consult: t }) {
 	let r = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return p("div", {
+	return n("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": u(n.agent),
-		children: ol(e, n).map(({ name: e, label: n, run: i }) => p(t, {
+		"aria-label": V(t.agent),
+		children: il(e, t).map(({ name: e, label: t, run: i }) => n(j, {
 			small: !0,
-			title: n,
+			title: t,
 			disabled: r,
 			onClick: i,
-			children: U(`colleague.${e}`)
+			children: G(`colleague.${e}`)
 		}, e))
 	});
 }
-function cl({ one: e, consult: { consult: n, mode: r, target: i } }) {
+function ol({ one: e, consult: { consult: t, mode: r, target: i } }) {
 	let a = oa(i);
-	return p("li", { children: [
-		p(tn, { icon: M }),
-		p("span", {
+	return n("li", { children: [
+		n(re, { icon: H }),
+		n("span", {
 			class: "grow cut",
 			children: a
 		}),
-		p("span", {
+		n("span", {
 			class: "small-text soft",
-			children: U(`people.invited.${r}`)
+			children: G(`people.invited.${r}`)
 		}),
-		J(e.facts.value) && p(t, {
+		X(e.facts.value) && n(j, {
 			bare: !0,
 			small: !0,
-			"aria-label": U("colleague.cancelWhom", { name: a }),
+			"aria-label": G("colleague.cancelWhom", { name: a }),
 			onClick: () => e.request({
 				op: "end_consult",
-				consult: n
+				consult: t
 			}),
-			children: U("notes.later")
+			children: G("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var ll = 10;
-function ul(e) {
-	let t = B.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var sl = 10;
+function cl(e) {
+	let t = h.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function dl({ desk: e }) {
-	let t = ul(e);
-	return p(P, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = U("pull.title", { queue: j(n) });
-		return p("section", {
-			"aria-label": i,
-			children: [p("h2", { children: [
-				p("b", { children: i }),
+function ll({ desk: e }) {
+	let t = cl(e);
+	return n(T, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((r) => {
+		let i = t.filter((e) => e.queue === r), a = G("pull.title", { queue: N(r) });
+		return n("section", {
+			"aria-label": a,
+			children: [n("h2", { children: [
+				n("b", { children: a }),
 				" ",
-				r.length,
+				i.length,
 				" ",
-				r.length > 1 && p("span", { children: U("list.longest") })
-			] }), p("ul", { children: r.slice(0, ll).map((t) => p(fl, {
+				i.length > 1 && n("span", { children: G("list.longest") })
+			] }), n("ul", { children: i.slice(0, sl).map((t) => n(ul, {
 				desk: e,
 				row: t
 			}, t.session)) })]
-		}, n);
+		}, r);
 	}) });
 }
-function fl({ desk: e, row: { session: n, nick: r, since: i, overdue: a, channel: o } }) {
-	let s = W(r);
-	return p("li", {
+function ul({ desk: e, row: { session: t, nick: r, since: i, overdue: a, channel: o } }) {
+	let s = K(r);
+	return n("li", {
 		class: "takeable",
-		children: [p("div", {
+		children: [n("div", {
 			class: `line brief ${a ? "hot" : ""}`,
 			children: [
-				p(M, {}),
-				p("span", {
+				n(H, {}),
+				n("span", {
 					class: "name",
 					children: [
-						p("b", {
+						n("b", {
 							class: "cut",
 							dir: "auto",
 							children: s
 						}),
-						p(H, {
+						n(W, {
 							channel: o,
 							bare: !0
 						}),
-						a && p("span", {
+						a && n("span", {
 							class: "overdue",
-							children: U("line.overdue")
+							children: G("line.overdue")
 						})
 					]
 				}),
-				p("span", {
+				n("span", {
 					class: "time",
-					children: V(A(i))
+					children: U(k(i))
 				})
 			]
-		}), p(t, {
+		}), n(j, {
 			bare: !0,
 			small: !0,
-			"aria-label": U("pull.takeWhom", { name: s }),
-			disabled: e.pulling.value.has(n),
-			onClick: () => void e.pull(n),
-			children: U("pull.take")
+			"aria-label": G("pull.takeWhom", { name: s }),
+			disabled: e.pulling.value.has(t),
+			onClick: () => void e.pull(t),
+			children: G("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var pl = ({ state: e }) => e === "signed_out";
-function ml(e, { unit: t, here: n }, r) {
+var dl = ({ state: e }) => e === "signed_out";
+function fl(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !pl(e)).map(hl),
+		...a.filter((e) => !dl(e)).map(pl),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: j(e),
-				hint: U("transfer.queue"),
+				label: N(e),
+				hint: G("transfer.queue"),
 				target: { queue: e },
-				status: U("invite.available", { count: n }),
+				status: G("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(pl).map(hl)
+		...a.filter(dl).map(pl)
 	];
 }
-function hl(e) {
+function pl(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [ce(r), i.map(j).join(", ")].filter(Boolean).join(" · "),
+		hint: [b(r), i.map(N).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: gl(e),
-		disabled: pl(e)
+		status: ml(e),
+		disabled: dl(e)
 	};
 }
-function gl({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? U("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${U(e === "ready" ? "own.ready" : "own.notReady")} · ${U("invite.load", {
+function ml({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? G("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${G(e === "ready" ? "own.ready" : "own.notReady")} · ${G("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function _l(e) {
-	return e.code === "not_signed_in" ? U("invite.notSignedIn") : e.code === "at_capacity" ? U("invite.atCapacity") : a(e);
+function hl(e) {
+	return e.code === "not_signed_in" ? G("invite.notSignedIn") : e.code === "at_capacity" ? G("invite.atCapacity") : a(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var eu = ["consult", "conference"], tu = 50, nu = 3e3;
-function ru({ one: e, onClose: t }) {
-	let n = f(""), r = f(""), a = f("consult"), s = e.draft("invite"), { busy: c, error: l, run: u } = ir(_l);
-	i(() => {
-		k();
-		let e = setInterval(k, nu);
+var gl = ["consult", "conference"], _l = 50, eu = 3e3;
+function tu({ one: e, onClose: t }) {
+	let r = B(""), i = B(""), a = B("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = rr(hl);
+	g(() => {
+		O();
+		let e = setInterval(O, eu);
 		return () => clearInterval(e);
 	}, []);
-	let d = e.facts.value, m = ca(ml(B.value, d, S.value?.agent ?? ""), n.value).slice(0, tu), h = m.filter(({ disabled: e }) => !e), g = h.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? h[0] : void 0), _ = async ({ target: n }) => {
+	let d = e.facts.value, f = ca(fl(h.value, d, I.value?.agent ?? ""), r.value).slice(0, _l), m = f.filter(({ disabled: e }) => !e), _ = m.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? m[0] : void 0), v = async ({ target: n }) => {
 		let r = {
-			id: fn(),
+			id: lt(),
 			...n,
 			mode: a.value,
-			...s.value.trim() ? { note: s.value.trim() } : {}
+			...o.value.trim() ? { note: o.value.trim() } : {}
 		};
-		await u(() => dn("POST /v1/sessions/{session}/consults", {
+		await l(() => tt("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
-		})) && (s.value = "", t());
+		})) && (o.value = "", t());
 	};
-	return p(ea, {
-		title: U("invite.long"),
-		action: U("invite.go"),
-		disabled: !g || c.value,
-		error: l.value,
-		onSubmit: () => g && void _(g),
+	return n(pe, {
+		title: G("invite.long"),
+		action: G("invite.go"),
+		disabled: !_ || s.value,
+		error: c.value,
+		onSubmit: () => _ && void v(_),
 		onClose: t,
 		children: [
-			p(R, {
-				label: U("invite.find"),
+			n(p, {
+				label: G("invite.find"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => n.value = e.value
+				onInput: ({ currentTarget: e }) => r.value = e.value
 			}),
-			p("fieldset", {
+			n("fieldset", {
 				class: "options",
-				children: [p("legend", {
+				children: [n("legend", {
 					class: "unseen",
-					children: U("invite.whom")
-				}), p("div", {
+					children: G("invite.whom")
+				}), n("div", {
 					class: "scrolls",
-					children: [m.map((e) => p(ta, {
+					children: [f.map((e) => n(u, {
 						name: "invitee",
 						value: e.value,
-						checked: e === g,
+						checked: e === _,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
-						onSelect: () => r.value = e.value,
+						onSelect: () => i.value = e.value,
 						children: e.label
-					}, e.value)), m.length === 0 && p("p", {
+					}, e.value)), f.length === 0 && n("p", {
 						class: "soft",
-						children: ut("choose.none")
+						children: dn("choose.none")
 					})]
 				})]
 			}),
-			p("fieldset", {
+			n("fieldset", {
 				class: "options",
-				children: [p("legend", { children: U("invite.mode") }), eu.map((e) => p(ta, {
+				children: [n("legend", { children: G("invite.mode") }), gl.map((e) => n(u, {
 					name: "mode",
 					value: e,
 					checked: a.value === e,
-					detail: U(`invite.${e}Hint`, { name: o(W(d.nick)) }),
+					detail: G(`invite.${e}Hint`, { name: A(K(d.nick)) }),
 					onSelect: () => a.value = e,
-					children: U(`invite.${e}`)
+					children: G(`invite.${e}`)
 				}, e))]
 			}),
-			p(R, {
-				label: U("invite.note"),
-				lines: 2,
-				value: s.value,
-				onInput: ({ currentTarget: e }) => s.value = e.value
-			})
-		]
-	});
-}
-// src/desk/parking/presets.ts
-var iu = 36e5, au = 8, ou = 720 * iu;
-function su(e) {
-	let t = new Date(e + 2 * iu - 1).setMinutes(0, 0, 0), n = (t) => {
-		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(au, 0, 0, 0);
-	}, r = (8 - new Date(e).getDay()) % 7;
-	return [
-		t,
-		n(1),
-		n(r > 1 ? r : r + 7)
-	];
-}
-var cu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
-// src/desk/parking/Park.tsx
-function lu({ one: e }) {
-	let n = e.isPending("park");
-	return p("section", {
-		class: "park",
-		"aria-label": U("park.go"),
-		children: [p("p", {
-			class: "small-text soft",
-			children: U("park.hint")
-		}), p("div", {
-			class: "row",
-			children: [su(c.value).slice(0, 2).map((r, i) => p(t, {
-				small: !0,
-				class: "grow",
-				disabled: n,
-				"aria-label": U("park.until", { due: I(r, c.value) }),
-				onClick: () => e.park({ due: new Date(r).toISOString() }),
-				children: I(r, c.value)
-			}, i)), p(t, {
-				small: !0,
-				icon: se,
-				iconLabel: U("park.options"),
-				onClick: () => e.dialog.value = "park"
-			})]
-		})]
-	});
-}
-function uu({ one: e, onClose: n }) {
-	let r = O(() => L.now(), []), i = (y(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, a = f(cu(r + i)), o = e.draft("park"), s = g.value.map(({ workbin: e }) => ({
-		value: e,
-		label: he(e)
-	}));
-	return p(ea, {
-		title: U("park.long"),
-		action: U("park.go"),
-		onSubmit: (t) => {
-			let [r, i] = [String(t.get("workbin") ?? ""), o.value.trim()];
-			e.park({
-				due: new Date(a.value).toISOString(),
-				on_due: t.get("on_due"),
-				...r ? { workbin: r } : {},
-				...i ? { note: i } : {}
-			}), n();
-		},
-		onClose: n,
-		children: [
-			p(R, {
-				label: U("park.due"),
-				type: "datetime-local",
-				required: !0,
-				min: cu(r + 6e4),
-				max: cu(r + ou),
-				value: a.value,
-				onInput: ({ currentTarget: e }) => a.value = e.value
-			}),
-			p("div", {
-				class: "row presets",
-				children: su(r).map((e, n) => p(t, {
-					small: !0,
-					onClick: () => a.value = cu(e),
-					children: I(e, r)
-				}, n))
-			}),
-			s.length > 0 && p(R, {
-				label: U("park.workbin"),
-				name: "workbin",
-				choices: s
-			}),
-			p(R, {
-				label: U("park.onDue"),
-				name: "on_due",
-				choices: [{
-					value: "route",
-					label: U("park.route")
-				}, {
-					value: "close",
-					label: U("park.close")
-				}]
-			}),
-			p(R, {
-				label: U("park.note"),
+			n(p, {
+				label: G("invite.note"),
 				lines: 2,
 				value: o.value,
 				onInput: ({ currentTarget: e }) => o.value = e.value
@@ -1479,12 +1377,114 @@ function uu({ one: e, onClose: n }) {
 		]
 	});
 }
+// src/desk/parking/presets.ts
+var nu = 36e5, ru = 8, iu = 720 * nu;
+function au(e) {
+	let t = new Date(e + 2 * nu - 1).setMinutes(0, 0, 0), n = (t) => {
+		let n = new Date(e);
+		return n.setDate(n.getDate() + t), n.setHours(ru, 0, 0, 0);
+	}, r = (8 - new Date(e).getDay()) % 7;
+	return [
+		t,
+		n(1),
+		n(r > 1 ? r : r + 7)
+	];
+}
+var ou = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+// src/desk/parking/Park.tsx
+function su({ one: e }) {
+	let t = e.isPending("park");
+	return n("section", {
+		class: "park",
+		"aria-label": G("park.go"),
+		children: [n("p", {
+			class: "small-text soft",
+			children: G("park.hint")
+		}), n("div", {
+			class: "row",
+			children: [au(z.value).slice(0, 2).map((r, i) => n(j, {
+				small: !0,
+				class: "grow",
+				disabled: t,
+				"aria-label": G("park.until", { due: L(r, z.value) }),
+				onClick: () => e.park({ due: new Date(r).toISOString() }),
+				children: L(r, z.value)
+			}, i)), n(j, {
+				small: !0,
+				icon: v,
+				iconLabel: G("park.options"),
+				onClick: () => e.dialog.value = "park"
+			})]
+		})]
+	});
+}
+function cu({ one: e, onClose: t }) {
+	let r = M(() => ot.now(), []), a = (i(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, o = B(ou(r + a)), s = e.draft("park"), c = E.value.map(({ workbin: e }) => ({
+		value: e,
+		label: _(e)
+	}));
+	return n(pe, {
+		title: G("park.long"),
+		action: G("park.go"),
+		onSubmit: (n) => {
+			let [r, i] = [String(n.get("workbin") ?? ""), s.value.trim()];
+			e.park({
+				due: new Date(o.value).toISOString(),
+				on_due: n.get("on_due"),
+				...r ? { workbin: r } : {},
+				...i ? { note: i } : {}
+			}), t();
+		},
+		onClose: t,
+		children: [
+			n(p, {
+				label: G("park.due"),
+				type: "datetime-local",
+				required: !0,
+				min: ou(r + 6e4),
+				max: ou(r + iu),
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
+			}),
+			n("div", {
+				class: "row presets",
+				children: au(r).map((e, t) => n(j, {
+					small: !0,
+					onClick: () => o.value = ou(e),
+					children: L(e, r)
+				}, t))
+			}),
+			c.length > 0 && n(p, {
+				label: G("park.workbin"),
+				name: "workbin",
+				choices: c
+			}),
+			n(p, {
+				label: G("park.onDue"),
+				name: "on_due",
+				choices: [{
+					value: "route",
+					label: G("park.route")
+				}, {
+					value: "close",
+					label: G("park.close")
+				}]
+			}),
+			n(p, {
+				label: G("park.note"),
+				lines: 2,
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
+			})
+		]
+	});
+}
 // src/desk/parking/Thread.tsx
-var du = 5;
-async function fu(e, t) {
+var lu = 5;
+async function uu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < du && (i === 0 || r); i += 1) {
-		let i = await N("GET /v1/threads/{thread}", {
+	for (let i = 0; i < lu && (i === 0 || r); i += 1) {
+		let i = await pn("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1496,178 +1496,178 @@ async function fu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function pu({ one: e, thread: n }) {
-	let { data: r } = le(() => fu(n, e.session), e.session);
-	return r.value?.length ? p("nav", {
+function du({ one: e, thread: t }) {
+	let { data: r } = ue(() => uu(t, e.session), e.session);
+	return r.value?.length ? n("nav", {
 		class: "thread row",
-		"aria-label": U("thread.title"),
-		children: [p("span", {
+		"aria-label": G("thread.title"),
+		children: [n("span", {
 			class: "small-text soft",
-			children: U("thread.title")
-		}), r.value.map((n) => p(t, {
+			children: G("thread.title")
+		}), r.value.map((t) => n(j, {
 			bare: !0,
 			small: !0,
-			"aria-current": e.past.value?.session === n.session ? "true" : void 0,
-			onClick: () => e.past.value = n,
+			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
+			onClick: () => e.past.value = t,
 			children: [
-				gt(n.started),
+				ir(t.started),
 				" ",
-				nt(n.started)
+				de(t.started)
 			]
-		}, n.session))]
+		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function mu({ desk: e, one: n, name: r, onFinish: i }) {
-	let { phase: a } = n.facts.value;
-	return a === "taking" ? p("p", {
+function fu({ desk: e, one: t, name: r, onFinish: i }) {
+	let { phase: a } = t.facts.value;
+	return a === "taking" ? n("p", {
 		class: "done",
-		children: U("done.taking", { name: o(r) })
-	}) : a === "wrap-up" ? p("div", {
+		children: G("done.taking", { name: A(r) })
+	}) : a === "wrap-up" ? n("div", {
 		class: "done row",
-		children: [p("span", {
+		children: [n("span", {
 			class: "grow",
-			children: U("done.file")
-		}), p(t, {
+			children: G("done.file")
+		}), n(j, {
 			primary: !0,
 			class: "fold",
 			onClick: i,
-			children: U("finish.go")
+			children: G("finish.go")
 		})]
-	}) : p(hu, {
+	}) : n(pu, {
 		desk: e,
-		one: n
+		one: t
 	});
 }
-function hu({ desk: e, one: { session: n, facts: r } }) {
-	let { disposition: a, parked: s, nick: c } = r.value, l = e.workbins.find(n)?.unread, u = a ? U("done.as", { result: o(m(a)) }) : U("done.done"), d = v(null);
-	i(() => {
-		document.activeElement === document.body && d.current?.querySelector("button")?.focus();
+function pu({ desk: e, one: { session: t, facts: r } }) {
+	let { disposition: i, parked: a, nick: o } = r.value, s = e.workbins.find(t)?.unread, c = i ? G("done.as", { result: A(lr(i)) }) : G("done.done"), l = P(null);
+	g(() => {
+		document.activeElement === document.body && l.current?.querySelector("button")?.focus();
 	}, []);
-	let f = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return p("div", {
-		ref: d,
+	let u = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return n("div", {
+		ref: l,
 		class: "done row",
 		children: [
-			p("span", {
+			n("span", {
 				class: "grow",
-				children: s ? U("done.parked", { due: I(s.due) }) : l ? U("workbin.wrote", { name: o(W(c)) }) : u
+				children: a ? G("done.parked", { due: L(a.due) }) : s ? G("workbin.wrote", { name: A(K(o)) }) : c
 			}),
-			f && p(t, {
+			u && n(j, {
 				primary: !0,
-				onClick: () => e.choose(f.session),
-				children: U("done.next", { name: o(W(f.facts.value.nick)) })
+				onClick: () => e.choose(u.session),
+				children: G("done.next", { name: A(K(u.facts.value.nick)) })
 			}),
-			p(t, {
-				onClick: () => e.close(n),
-				children: U("done.close")
+			n(j, {
+				onClick: () => e.close(t),
+				children: G("done.close")
 			}),
-			(s || l) && p(t, {
-				disabled: e.pulling.value.has(n),
-				onClick: () => void e.pull(n),
-				children: U("workbin.resume")
+			(a || s) && n(j, {
+				disabled: e.pulling.value.has(t),
+				onClick: () => void e.pull(t),
+				children: G("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var gu = (e, t) => {
+var mu = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : ma(e, t);
-		case "concluded": return e.agent === S.value?.agent ? null : ma(e, t);
-		case "disposition": return ma({
+		case "joined": return e.party.role === "customer" ? null : fa(e, t);
+		case "concluded": return e.agent === I.value?.agent ? null : fa(e, t);
+		case "disposition": return fa({
 			...e,
-			code: m(e.code)
+			code: lr(e.code)
 		}, t);
-		default: return ma(e, t);
+		default: return fa(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function _u({ one: e, isServing: n }) {
-	return p(ft, {
-		label: U("more.title"),
-		icon: at,
-		children: [n && p(t, {
+function hu({ one: e, isServing: t }) {
+	return n(pt, {
+		label: G("more.title"),
+		icon: an,
+		children: [t && n(j, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: U("more.close")
-		}), p(t, {
+			children: G("more.close")
+		}), n(j, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: U(n ? "more.leave" : "more.leaveCoaching")
+			children: G(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function ed({ one: e, past: n }) {
-	return p(P, { children: [p("p", {
+function gu({ one: e, past: t }) {
+	return n(T, { children: [n("p", {
 		class: "notice quiet",
-		children: [p("span", {
+		children: [n("span", {
 			class: "grow",
-			children: U("past.title", {
-				service: w(n.service),
-				day: _n(n.started)
+			children: G("past.title", {
+				service: F(t.service),
+				day: en(t.started)
 			})
-		}), p(t, {
+		}), n(j, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: U("past.back")
+			children: G("past.back")
 		})]
-	}), p(td, {
-		session: n.session,
+	}), n(_u, {
+		session: t.session,
 		through: e.session
-	}, n.session)] });
+	}, t.session)] });
 }
-function td({ session: e, through: t }) {
-	let n = f(null), r = f("");
-	return i(() => (ha(e, t).then((e) => n.value = e, (e) => r.value = e instanceof et ? a(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? p(ai, {
-		model: n.value,
-		describe: gu
-	}) : p("p", {
+function _u({ session: e, through: t }) {
+	let r = B(null), i = B("");
+	return g(() => (pa(e, t).then((e) => r.value = e, (e) => i.value = e instanceof gn ? a(e.details) : String(e)), () => r.peek()?.dispose()), [e]), r.value ? n(oi, {
+		model: r.value,
+		describe: mu
+	}) : n("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || U("past.loads")
+		children: i.value || G("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var nd = (e) => JSON.parse(e);
-function rd({ name: e }) {
-	return p("p", {
+var ed = (e) => JSON.parse(e);
+function td({ name: e }) {
+	return n("p", {
 		class: "row grow",
-		children: [p(oe, {}), p("span", {
+		children: [n(cn, {}), n("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function id({ file: e }) {
-	return e.value ? p("div", {
+function nd({ file: e }) {
+	return e.value ? n("div", {
 		class: "row attached",
-		children: [p(rd, { name: nd(e.value)[1] }), p(t, {
+		children: [n(td, { name: ed(e.value)[1] }), n(j, {
 			bare: !0,
 			small: !0,
-			iconLabel: U("responses.noFile"),
-			icon: F,
+			iconLabel: G("responses.noFile"),
+			icon: w,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var ad = {
+var rd = {
 	choices: 5,
 	letters: 24
 };
-function od(e, t) {
+function id(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= ad.choices && n.every((e) => e.length <= ad.letters) ? "quick_replies" : "list",
+		type: n.length <= rd.choices && n.every((e) => e.length <= rd.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1675,128 +1675,128 @@ function od(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function sd({ shown: e, lines: n, isOpen: r }) {
-	let i = od(e.value, n.value);
-	return !i && !r.value ? null : p("div", {
+function ad({ shown: e, lines: t, isOpen: r }) {
+	let i = id(e.value, t.value);
+	return !i && !r.value ? null : n("div", {
 		class: "beside",
-		children: [e.value && i ? p(to, { content: i }) : p("textarea", {
+		children: [e.value && i ? n(_a, { content: i }) : n("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": U("choices.lines"),
-			placeholder: U("choices.lines"),
-			value: n.value,
+			"aria-label": G("choices.lines"),
+			placeholder: G("choices.lines"),
+			value: t.value,
 			ref: (e) => {
-				e && !n.peek() && e.focus();
+				e && !t.peek() && e.focus();
 			},
 			onInput: ({ currentTarget: e }) => {
-				n.value = e.value;
+				t.value = e.value;
 			}
-		}), p(t, {
+		}), n(j, {
 			bare: !0,
 			small: !0,
-			iconLabel: U("choices.drop"),
-			icon: F,
+			iconLabel: G("choices.drop"),
+			icon: w,
 			onClick: () => {
-				e.value = "", n.value = "", r.value = !1;
+				e.value = "", t.value = "", r.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
-var cd = "responses";
-function ld({ finder: e, customer: t, channel: n, onTake: r }) {
-	let a = v(null), o = e.found.value, s = e.at.value;
-	if (i(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [s]), !o) return null;
+var od = "responses";
+function sd({ finder: e, customer: t, channel: r, onTake: i }) {
+	let a = P(null), o = e.found.value, s = e.at.value;
+	if (g(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [s]), !o) return null;
 	let c = o[s];
-	return p("div", {
+	return n("div", {
 		class: "responses",
-		children: [p("div", {
-			id: cd,
+		children: [n("div", {
+			id: od,
 			ref: a,
 			role: "listbox",
-			"aria-label": U("responses.title"),
+			"aria-label": G("responses.title"),
 			class: "found",
-			children: [o.map((t, n) => p("div", {
-				id: `${cd}-${n}`,
+			children: [o.map((t, r) => n("div", {
+				id: `${od}-${r}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": n === s,
-				onPointerMove: () => e.at.value = n,
+				"aria-selected": r === s,
+				onPointerMove: () => e.at.value = r,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: r,
-				children: [p("b", {
+				onClick: i,
+				children: [n("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), p("span", {
+				}), n("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !o.length && p("p", {
+			}, t.name)), !o.length && n("p", {
 				class: "soft",
-				children: U("responses.none")
+				children: G("responses.none")
 			})]
-		}), c && p(ud, {
+		}), c && n(cd, {
 			one: c,
 			customer: t,
-			channel: n
+			channel: r
 		})]
 	});
 }
-function ud({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
-	let a = i?.capabilities && si(e, t, i.capabilities);
-	return p("div", {
+function cd({ one: { text: e, content: t, file: r }, customer: i, channel: a }) {
+	let o = a?.capabilities && ci(e, t, a.capabilities);
+	return n("div", {
 		class: "preview",
 		children: [
-			p("p", {
+			n("p", {
 				class: "small-text soft",
-				children: U("responses.seen", { name: r })
+				children: G("responses.seen", { name: i })
 			}),
-			!a && p("div", {
+			!o && n("div", {
 				class: "message mine last",
-				children: p("div", {
+				children: n("div", {
 					class: "what",
 					children: [
-						p(eo, {
-							text: t ? gi(e, t) : e,
-							markdown: !i
+						n(ga, {
+							text: t ? ta(e, t) : e,
+							markdown: !a
 						}),
-						t && p(to, { content: t }),
-						n && p(rd, { name: n })
+						t && n(_a, { content: t }),
+						r && n(td, { name: r })
 					]
 				})
 			}),
-			i && p(mr, {
-				channel: i,
+			a && n(hr, {
+				channel: a,
 				text: e,
 				content: t,
-				hasFile: !!n
+				hasFile: !!r
 			}),
-			p("p", {
+			n("p", {
 				class: "small-text soft how",
 				children: [
-					p("kbd", { children: "↑" }),
+					n("kbd", { children: "↑" }),
 					" ",
-					p("kbd", { children: "↓" }),
+					n("kbd", { children: "↓" }),
 					" ",
-					U("commands.choose"),
+					G("commands.choose"),
 					" ",
-					p("kbd", { children: "Enter" }),
+					n("kbd", { children: "Enter" }),
 					" ",
-					U("responses.take")
+					G("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), pd = class {
-	constructor(t) {
-		e(this, "found", E(null)), e(this, "at", E(0)), e(this, "session", void 0), e(this, "typed", null), e(this, "answer", Promise.resolve()), this.session = t;
+var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.replace(/\/[^\n/]*$/, () => t), dd = class {
+	constructor(e) {
+		R(this, "found", D(null)), R(this, "at", D(0)), R(this, "session", void 0), R(this, "typed", null), R(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1809,7 +1809,7 @@ var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await N("GET /v1/responses", { query: {
+		let { responses: t } = await pn("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1817,248 +1817,248 @@ var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function md(e, { text: t, shown: n, file: r, isOn: a }) {
-	let o = O(() => new pd(e), [e]), s = a ? dd(t.value) : null;
-	return i(() => o.look(s), [o, s]), O(() => {
-		let e = !1, i = !1, s = async () => {
-			e = !0, o.look(dd(t.peek()));
-			let a = await o.take();
-			a && (t.value = fd(t.peek(), a.text), n.value = a.content ? JSON.stringify(a.content) : "", a.file && (r.value = JSON.stringify([a.name, a.file]))), a && i && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, i = !1;
+function fd(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = M(() => new dd(e), [e]), o = i ? ld(t.value) : null;
+	return g(() => a.look(o), [a, o]), M(() => {
+		let e = !1, o = !1, s = async () => {
+			e = !0, a.look(ld(t.peek()));
+			let i = await a.take();
+			i && (t.value = ud(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
-			finder: o,
+			finder: a,
 			take: s,
 			onKey: (n) => {
-				let r = o.found.peek();
-				if (!a || dd(t.peek()) === null || r?.length === 0) return !1;
+				let r = a.found.peek();
+				if (!i || ld(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
-				if (c) o.move(c);
-				else if (ra(n)) e ? i = !0 : s();
+				if (c) a.move(c);
+				else if (ra(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
 		};
 	}, [
-		o,
+		a,
 		t,
 		n,
 		r,
-		a
+		i
 	]);
 }
 // src/desk/sheet/Write.tsx
-function hd({ desk: e, one: n, name: r, channel: i }) {
-	let { audience: a } = n.facts.value, s = a !== "all", c = s ? "staff" : n.to.value, l = c === "staff", u = o(r), d = f(!1), m = n.draft(c), [h, g, _] = [
-		n.draft("content"),
-		n.draft("choices"),
-		n.draft("file")
-	], { finder: y, take: b, onKey: x } = md(n.session, {
-		text: m,
-		shown: h,
-		file: _,
-		isOn: !l
-	}), S = y.found.value, C = n.draft("quote"), w = ti(i), T = l ? null : w, E = i?.templates.length && !l ? () => n.dialog.value = "template" : void 0, D = l ? void 0 : od(h.value, g.value), te = n.canPark && !l && !T, O = v(!1), k = () => {
-		O.current = !0, document.querySelector("#write")?.form?.requestSubmit(), O.current = !1;
+function pd({ desk: e, one: t, name: r, channel: i }) {
+	let { audience: a } = t.facts.value, o = a !== "all", s = o ? "staff" : t.to.value, c = s === "staff", l = A(r), u = B(!1), d = t.draft(s), [f, p, m] = [
+		t.draft("content"),
+		t.draft("choices"),
+		t.draft("file")
+	], { finder: h, take: g, onKey: _ } = fd(t.session, {
+		text: d,
+		shown: f,
+		file: m,
+		isOn: !c
+	}), v = h.found.value, b = t.draft("quote"), x = ni(i), S = c ? null : x, C = i?.templates.length && !c ? () => t.dialog.value = "template" : void 0, E = c ? void 0 : id(f.value, p.value), ee = t.canPark && !c && !S, D = P(!1), O = () => {
+		D.current = !0, document.querySelector("#write")?.form?.requestSubmit(), D.current = !1;
 	};
-	return ee(() => {
-		s && (n.to.value = n.draft("staff").value ? "staff" : "all");
-	}, [s, m.value]), p("div", {
+	return y(() => {
+		o && (t.to.value = t.draft("staff").value ? "staff" : "all");
+	}, [o, d.value]), n("div", {
 		class: "writes",
 		children: [
-			T && p(_r, {
-				obstacle: T,
-				onTemplate: E
+			S && n(ei, {
+				obstacle: S,
+				onTemplate: C
 			}),
-			S && p(ld, {
-				finder: y,
-				customer: u,
+			v && n(sd, {
+				finder: h,
+				customer: l,
 				channel: i,
-				onTake: () => void b()
+				onTake: () => void g()
 			}),
-			p(_a, {
+			n(ha, {
 				id: "write",
-				class: l ? "whispers" : "",
-				draft: m,
-				onKey: (e) => x(e) ? !0 : T && ra(e) ? (e.preventDefault(), !0) : !te || e.isComposing || co(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), k(), !0),
-				list: S?.length ? {
-					id: cd,
-					row: `${cd}-${y.at.value}`
+				class: c ? "whispers" : "",
+				draft: d,
+				onKey: (e) => _(e) ? !0 : S && ra(e) ? (e.preventDefault(), !0) : !ee || e.isComposing || oo(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), O(), !0),
+				list: v?.length ? {
+					id: od,
+					row: `${od}-${h.at.value}`
 				} : void 0,
-				disabled: T === "optedOut",
+				disabled: S === "optedOut",
 				focus: e.wantsToWrite,
-				hint: l ? U("write.whisperHint", { name: u }) : st("write.hint"),
+				hint: c ? G("write.whisperHint", { name: l }) : me("write.hint"),
 				onSend: (e) => {
-					n.fresh.value = void 0;
-					let t = C.value && !l ? { reply_to: Number(C.value) } : {}, r = n.model.send(function(e, t) {
-						return !t || !["quick_replies", "list"].includes(t.type) || gi(e, t) !== e ? e : `${e}
-${la(t.items.map(({ title: e = "" }) => e))}`;
-					}(e, D), {
-						audience: c,
-						...t,
-						...D ? { content: D } : {}
+					t.fresh.value = void 0;
+					let n = b.value && !c ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
+						return !t || !["quick_replies", "list"].includes(t.type) || ta(e, t) !== e ? e : `${e}
+${ea(t.items.map(({ title: e = "" }) => e))}`;
+					}(e, E), {
+						audience: s,
+						...n,
+						...E ? { content: E } : {}
 					});
-					l || (_.value && n.model.files?.addFromResponse(...nd(_.value)), O.current && n.parkAfter(r), C.value = "", _.value = "", h.value = "", g.value = "", d.value = !1);
+					c || (m.value && t.model.files?.addFromResponse(...ed(m.value)), D.current && t.parkAfter(r), b.value = "", m.value = "", f.value = "", p.value = "", u.value = !1);
 				},
-				onTyping: (t) => {
-					l || e.socket.send({
+				onTyping: (n) => {
+					c || e.socket.send({
 						op: "typing",
-						session: n.session,
-						on: t
+						session: t.session,
+						on: n
 					});
 				},
-				before: p(P, { children: [p("div", {
+				before: n(T, { children: [n("div", {
 					class: "row",
 					children: [
-						p("fieldset", {
+						n("fieldset", {
 							class: "switch",
 							children: [
-								p("legend", {
+								n("legend", {
 									class: "unseen",
-									children: U("write.to")
+									children: G("write.to")
 								}),
-								!s && p(gd, {
-									one: n,
+								!o && n(md, {
+									one: t,
 									to: "all",
-									label: U("write.toCustomer", { name: u })
+									label: G("write.toCustomer", { name: l })
 								}),
-								p(gd, {
-									one: n,
+								n(md, {
+									one: t,
 									to: "staff",
-									label: U("write.toColleagues"),
-									isOnly: s
+									label: G("write.toColleagues"),
+									isOnly: o
 								})
 							]
 						}),
-						p("span", { class: "grow" }),
-						l && p("span", {
+						n("span", { class: "grow" }),
+						c && n("span", {
 							class: "small-text soft cut",
-							children: U("write.unseen", { name: u })
+							children: G("write.unseen", { name: l })
 						})
 					]
-				}), C.value && !l && p("div", {
+				}), b.value && !c && n("div", {
 					class: "row quoting",
-					children: [p(ri, {
-						model: n.model,
-						seq: Number(C.value)
-					}), p(t, {
+					children: [n(ii, {
+						model: t.model,
+						seq: Number(b.value)
+					}), n(j, {
 						bare: !0,
 						small: !0,
-						icon: F,
-						iconLabel: lr("quote.drop"),
-						onClick: () => C.value = ""
+						icon: w,
+						iconLabel: ur("quote.drop"),
+						onClick: () => b.value = ""
 					})]
 				})] }),
-				after: p(P, { children: [
-					!l && p(sd, {
-						shown: h,
-						lines: g,
-						isOpen: d
+				after: n(T, { children: [
+					!c && n(ad, {
+						shown: f,
+						lines: p,
+						isOpen: u
 					}),
-					!l && p(id, { file: _ }),
-					i && !l && !T && p(P, { children: [p(mr, {
+					!c && n(nd, { file: m }),
+					i && !c && !S && n(T, { children: [n(hr, {
 						channel: i,
-						text: m.value,
-						content: D,
-						hasFile: _.value !== ""
-					}), p(hr, {
+						text: d.value,
+						content: E,
+						hasFile: m.value !== ""
+					}), n(gr, {
 						channel: i,
-						text: m.value,
-						content: D
+						text: d.value,
+						content: E
 					})] }),
-					p("div", {
+					n("div", {
 						class: "row",
 						children: [
-							!T && p(ga, {
-								model: n.model,
-								audience: c,
+							!S && n(ma, {
+								model: t.model,
+								audience: s,
 								low: !0
 							}),
-							!l && T !== "optedOut" && p(P, { children: [p(t, {
+							!c && S !== "optedOut" && n(T, { children: [n(j, {
 								bare: !0,
 								small: !0,
-								icon: en,
+								icon: sr,
 								onClick: () => {
-									S || (m.value += m.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									v || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: U("responses.open")
-							}), p(t, {
+								children: G("responses.open")
+							}), n(j, {
 								bare: !0,
 								small: !0,
-								iconLabel: U("choices.open"),
-								icon: pn,
-								"aria-pressed": d.value,
-								onClick: () => d.value = !d.value
+								iconLabel: G("choices.open"),
+								icon: hn,
+								"aria-pressed": u.value,
+								onClick: () => u.value = !u.value
 							})] }),
-							E && !T && p(t, {
+							C && !S && n(j, {
 								bare: !0,
 								small: !0,
-								icon: oe,
-								iconLabel: lr("template.title"),
-								onClick: E
+								icon: cn,
+								iconLabel: ur("template.title"),
+								onClick: C
 							}),
-							p("span", {
+							n("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !s && !te && !T && U(l ? "write.back" : "write.how", { key: K("whisper") })
+								children: !o && !ee && !S && G(c ? "write.back" : "write.how", { key: J("whisper") })
 							}),
-							te && p(t, {
+							ee && n(j, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: K("sendAndPark"),
-								onClick: k,
-								children: p("span", {
+								title: J("sendAndPark"),
+								onClick: O,
+								children: n("span", {
 									class: "cut",
-									children: U("park.send")
+									children: G("park.send")
 								})
 							}),
-							p(t, {
+							n(j, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: T !== null,
+								disabled: S !== null,
 								children: [
-									l ? U("write.whisper") : st("write.send"),
+									c ? G("write.whisper") : me("write.send"),
 									" ",
-									p(on, { mirror: !0 })
+									n(tr, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			i && n.dialog.value === "template" && p(ni, {
+			i && t.dialog.value === "template" && n(ri, {
 				templates: i.templates,
-				onSend: (e) => n.model.thread.post({
+				onSend: (e) => t.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => n.dialog.value = null
+				onClose: () => t.dialog.value = null
 			})
 		]
 	});
 }
-function gd({ one: e, to: t, label: n, isOnly: r }) {
-	return p("label", { children: [
-		p("input", {
+function md({ one: e, to: t, label: r, isOnly: i }) {
+	return n("label", { children: [
+		n("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
-			checked: r || e.to.value === t,
+			checked: i || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && p(_e, { size: "small" }),
-		p("span", {
+		t === "staff" && n(_n, { size: "small" }),
+		n("span", {
 			class: "cut",
-			children: n
+			children: r
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var _d = {
+var hd = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2069,368 +2069,368 @@ var _d = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, ef = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? _l(e) : a(e);
-function tf(e) {
-	let t = _d[e.frame.op];
-	return ei(e) ?? (t ? U(t) : e.frame.op);
+}, gd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? hl(e) : a(e);
+function _d(e) {
+	let t = hd[e.frame.op];
+	return ti(e) ?? (t ? G(t) : e.frame.op);
 }
-var nf = "conversation-tags";
-function rf({ desk: e, one: n, onList: r, onPerson: i }) {
-	let { model: a } = n, { nick: o, service: s, queue: c, phase: l, invitedAs: u, thread: d, audience: f } = n.facts.value, m = ii(a), h = l === "open" && f === "all", g = (e) => {
-		n.to.value = "all", n.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, _ = W(o), v = J(n.facts.value), y = () => n.dialog.value = null, b = e.order.value.waiting.length, x = [s && w(s), c && j(c)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return p("section", {
+var ef = "conversation-tags";
+function tf({ desk: e, one: t, onList: r, onPerson: i }) {
+	let { model: a } = t, { nick: s, service: c, queue: l, phase: u, invitedAs: d, thread: f, audience: p } = t.facts.value, m = ai(a), h = u === "open" && p === "all", g = (e) => {
+		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
+	}, _ = K(s), v = X(t.facts.value), y = () => t.dialog.value = null, b = e.order.value.waiting.length, S = [c && F(c), l && N(l)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return n("section", {
 		class: "sheet",
-		"aria-label": U("sheet.title", { name: _ }),
+		"aria-label": G("sheet.title", { name: _ }),
 		children: [
-			p("header", { children: [
-				r && p(t, {
+			n("header", { children: [
+				r && n(j, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": U("sheet.back", { count: b }),
+					"aria-label": G("sheet.back", { count: b }),
 					onClick: r,
 					children: [
-						p(mt, { class: "back-arrow" }),
+						n(gt, { class: "back-arrow" }),
 						" ",
 						b || ""
 					]
 				}),
-				p("h2", {
+				n("h2", {
 					class: "cut",
 					dir: "auto",
 					children: _
 				}),
-				p(H, { channel: n.facts.value.channel }),
-				p("span", {
+				n(W, { channel: t.facts.value.channel }),
+				n("span", {
 					class: "soft cut grow",
-					children: x.join(", ")
+					children: S.join(", ")
 				}),
-				v && D() && p(t, {
+				v && C() && n(j, {
 					bare: !0,
 					small: !0,
-					icon: T,
-					title: U("invite.long"),
-					onClick: () => n.dialog.value = "invite",
-					children: p("span", {
+					icon: x,
+					title: G("invite.long"),
+					onClick: () => t.dialog.value = "invite",
+					children: n("span", {
 						class: "word extra",
-						children: U("invite.go")
+						children: G("invite.go")
 					})
 				}),
-				v && p(rl, { one: n }),
-				n.canPark && p(t, {
+				v && n(tl, { one: t }),
+				t.canPark && n(j, {
 					bare: !0,
 					small: !0,
-					icon: cr,
-					title: U("park.long"),
-					onClick: () => n.dialog.value = "park",
-					children: p("span", {
+					icon: o,
+					title: G("park.long"),
+					onClick: () => t.dialog.value = "park",
+					children: n("span", {
 						class: "word extra",
-						children: U("park.go")
+						children: G("park.go")
 					})
 				}),
-				l === "open" && u && p(t, {
+				u === "open" && d && n(j, {
 					small: !0,
-					onClick: () => n.leave(),
-					children: U(`colleague.leave.${u}`)
+					onClick: () => t.leave(),
+					children: G(`colleague.leave.${d}`)
 				}),
-				l === "open" && !u && p(_u, {
-					one: n,
+				u === "open" && !d && n(hu, {
+					one: t,
 					isServing: v
 				}),
-				p(t, {
+				n(j, {
 					small: !0,
 					class: "fold",
-					icon: ct,
+					icon: nr,
 					onClick: i,
-					children: U("person.title")
+					children: G("person.title")
 				})
 			] }),
-			p(af, { one: n }),
-			d && p(pu, {
-				one: n,
-				thread: d
+			n(nf, { one: t }),
+			f && n(du, {
+				one: t,
+				thread: f
 			}),
-			n.past.value ? p(ed, {
-				one: n,
-				past: n.past.value
-			}) : p(ai, {
+			t.past.value ? n(gu, {
+				one: t,
+				past: t.past.value
+			}) : n(oi, {
 				model: a,
-				describe: gu,
+				describe: mu,
 				canWrite: h,
 				onQuote: h && m?.capabilities?.quotes ? g : void 0,
-				unread: n.fresh.value,
+				unread: t.fresh.value,
 				children: [
-					p(da, { model: a }),
-					p(sa, {
+					n(la, { model: a }),
+					n(sa, {
 						model: a,
-						explain: ef,
-						describeWrite: tf,
-						onEdit: (e, t) => n.writeAgain(e, t),
-						actions: (e) => p(sf, {
-							one: n,
+						explain: gd,
+						describeWrite: _d,
+						onEdit: (e, n) => t.writeAgain(e, n),
+						actions: (e) => n(af, {
+							one: t,
 							entry: e
 						})
 					}),
-					p(ia, { model: a })
+					n(ia, { model: a })
 				]
 			}),
-			p(cf, { one: n }),
-			l === "open" ? p(hd, {
+			n(of, { one: t }),
+			u === "open" ? n(pd, {
 				desk: e,
-				one: n,
+				one: t,
 				name: _,
 				channel: m
-			}) : p(mu, {
+			}) : n(fu, {
 				desk: e,
-				one: n,
+				one: t,
 				name: _,
 				onFinish: i
 			}),
-			v && n.dialog.value === "invite" && p(ru, {
-				one: n,
+			v && t.dialog.value === "invite" && n(tu, {
+				one: t,
 				onClose: y
 			}),
-			v && n.dialog.value === "park" && p(uu, {
-				one: n,
+			v && t.dialog.value === "park" && n(cu, {
+				one: t,
 				onClose: y
 			})
 		]
 	});
 }
-function af({ one: e }) {
-	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return p(fa, {
-		id: nf,
-		label: U("tags.title"),
-		addLabel: U("tags.add"),
+function nf({ one: e }) {
+	let { tags: t, unit: r, phase: i } = e.facts.value, a = i === "open" || i === "wrap-up";
+	return n(ua, {
+		id: ef,
+		label: G("tags.title"),
+		addLabel: G("tags.add"),
 		tags: t,
-		available: re(n),
-		onChange: i ? (t) => e.request({
+		available: ne(r),
+		onChange: a ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var of = [
+var rf = [
 	410,
 	413,
 	422
 ];
-function sf({ one: e, entry: n }) {
-	let { state: r, tried: i, frame: a, refusal: o } = n;
-	return a.op === "send" ? r === "refused" && !of.includes(o?.status ?? 0) ? p(t, {
+function af({ one: e, entry: t }) {
+	let { state: r, tried: i, frame: a, refusal: o } = t;
+	return a.op === "send" ? r === "refused" && !rf.includes(o?.status ?? 0) ? n(j, {
 		small: !0,
-		onClick: () => e.model.resend(n),
-		children: U("pending.again")
-	}) : r !== "sending" || i ? null : p(t, {
+		onClick: () => e.model.resend(t),
+		children: G("pending.again")
+	}) : r !== "sending" || i ? null : n(j, {
 		bare: !0,
 		small: !0,
-		onClick: () => e.writeAgain(e.model.withdraw(n), n),
-		children: U("pending.back")
+		onClick: () => e.writeAgain(e.model.withdraw(t), t),
+		children: G("pending.back")
 	}) : null;
 }
-function cf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, l = t ? Math.max(0, (Date.parse(t) - c.value) / 1e3) : 0;
-	return fe.value ? n === "open" ? mo(e.facts.value) ? p("p", {
+function of({ one: e }) {
+	let { closesAt: t, phase: r, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - z.value) / 1e3) : 0;
+	return tn.value ? r === "open" ? fo(e.facts.value) ? n("p", {
 		class: "notice overdue",
-		children: [p(s, {}), U("sheet.overdue", { name: o(W(a)) })]
-	}) : t ? p("p", {
+		children: [n(l, {}), G("sheet.overdue", { name: A(K(o)) })]
+	}) : t ? n("p", {
 		class: "notice",
-		children: U("sheet.closes", { time: V(l) })
-	}) : r.get(i)?.away ? p("p", {
+		children: G("sheet.closes", { time: U(s) })
+	}) : i.get(a)?.away ? n("p", {
 		class: "notice quiet",
-		children: [p(_e, {}), U("sheet.away", { name: o(W(a)) })]
-	}) : null : null : p("p", {
+		children: [n(_n, {}), G("sheet.away", { name: A(K(o)) })]
+	}) : null : null : n("p", {
 		class: "notice",
 		role: "status",
-		children: [p(cn, {}), p("span", { children: [
-			p("b", { children: U("lost.since", { time: an(nr.value) }) }),
+		children: [n(er, {}), n("span", { children: [
+			n("b", { children: G("lost.since", { time: on(ae.value) }) }),
 			" ",
-			U("lost.writeOn")
+			G("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function lf(e) {
-	let { value: t } = e.facts, n = J(t) && D(), r = (t.phase === "open" || t.phase === "wrap-up") && re(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function sf(e) {
+	let { value: t } = e.facts, n = X(t) && C(), r = (t.phase === "open" || t.phase === "wrap-up") && ne(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: U("invite.long"),
-			icon: T,
+			label: G("invite.long"),
+			icon: x,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: U("park.long"),
-			icon: cr,
+			label: G("park.long"),
+			icon: o,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: U("tags.add"),
-			icon: rt,
+			label: G("tags.add"),
+			icon: ar,
 			key: "tag",
-			run: () => ln("conversation-tags")
+			run: () => un("conversation-tags")
 		},
-		...i.flatMap((t) => ol(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => il(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: gn
+			icon: dt
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function uf(e) {
+function cf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: U(t, { name: W(i) }),
+		label: G(t, { name: K(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", cr)), ...ul(e).map(n("pull.takeWhom", M))];
+	return [...t.map(n("workbin.resumeWhom", o)), ...cl(e).map(n("pull.takeWhom", H))];
 }
 // src/desk/commands/commands.ts
-var df = () => document.getElementById("write")?.focus();
-function ff(e, t) {
+var lf = () => document.getElementById("write")?.focus();
+function uf(e, t) {
 	return [
-		...pf(e, t),
-		...mf(e, t),
-		...hf(e),
+		...df(e, t),
+		...ff(e, t),
+		...pf(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !D() || fr(B.value?.channels, t).length === 0 ? [] : [{
+			return !C() || pr(h.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: lr("new.title"),
-				icon: C,
+				label: ur("new.title"),
+				icon: ge,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...uf(e)
+		...cf(e)
 	];
 }
-function pf(e, t) {
+function df(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: i } = n.facts.value, a = J(n.facts.value);
+	let { phase: r } = n.facts.value, i = X(n.facts.value);
 	return [
-		a && {
+		i && {
 			group: "here",
-			label: U("transfer.long"),
-			icon: tr,
+			label: G("transfer.long"),
+			icon: fe,
 			key: "transfer",
-			run: () => ln("transfer")
+			run: () => un("transfer")
 		},
-		a && {
+		i && {
 			group: "here",
-			label: U("write.toColleagues"),
-			icon: _e,
+			label: G("write.toColleagues"),
+			icon: _n,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), df();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), lf();
 			}(e)
 		},
-		(a || i === "wrap-up") && {
+		(i || r === "wrap-up") && {
 			group: "here",
-			label: U("finish.long"),
-			icon: r,
+			label: G("finish.long"),
+			icon: _e,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${il} [name="disposition"]`), n = document.getElementById(il)?.contains(document.activeElement);
-				n ? document.querySelector(`#${il}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${nl} [name="disposition"]`), n = document.getElementById(nl)?.contains(document.activeElement);
+				n ? document.querySelector(`#${nl}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...lf(n),
-		a && {
+		...sf(n),
+		i && {
 			group: "here",
-			label: U("more.close"),
-			icon: F,
+			label: G("more.close"),
+			icon: w,
 			run: () => n.model.thread.post({ op: "close" })
 		},
-		i === "open" && {
+		r === "open" && {
 			group: "here",
-			label: U(a ? "more.leave" : "more.leaveCoaching"),
-			icon: te,
+			label: G(i ? "more.leave" : "more.leaveCoaching"),
+			icon: ee,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: U("person.long"),
-			icon: ct,
+			label: G("person.long"),
+			icon: nr,
 			key: "person",
 			run: () => t.showPerson()
 		},
-		i === "done" && {
+		r === "done" && {
 			group: "here",
-			label: U("done.close"),
-			icon: F,
+			label: G("done.close"),
+			icon: w,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function mf(e, t) {
-	let [n] = e.offers.value, i = W(n?.nick);
+function ff(e, t) {
+	let [n] = e.offers.value, r = K(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: U("offer.acceptWhom", { name: i }),
-			icon: r,
+			label: G("offer.acceptWhom", { name: r }),
+			icon: _e,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: U("offer.declineWhom", { name: i }),
-			icon: F,
+			label: G("offer.declineWhom", { name: r }),
+			icon: w,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: U("own.toggle"),
-			icon: M,
+			label: G("own.toggle"),
+			icon: H,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...pc().map((t) => ({
+		...dc().map((t) => ({
 			group: "self",
-			label: `${U("own.notReady")}: ${fc(t)}`,
-			icon: M,
+			label: `${G("own.notReady")}: ${uc(t)}`,
+			icon: H,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(X).filter((e) => e !== Z.value).map((e) => ({
+		...Object.keys(Q).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: U(`sound.${e}`),
-			icon: ie,
+			label: G(`sound.${e}`),
+			icon: le,
 			run: () => function(e) {
-				Z.value = e, sc.set("loudness", e), tc(X[e]);
+				$.value = e, ac.set("loudness", e), _s(Q[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: U("keys.title"),
-			icon: pn,
+			label: G("keys.title"),
+			icon: hn,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: U("own.signOut"),
-			icon: on,
-			run: () => void b()
+			label: G("own.signOut"),
+			icon: tr,
+			run: () => void ce()
 		}
 	].filter((e) => e !== !1);
 }
-function hf(e) {
+function pf(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2438,44 +2438,44 @@ function hf(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${W(n)}${i}`,
-			icon: rr,
+			label: `${K(n)}${i}`,
+			icon: oe,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: U("keys.next"),
-			icon: x,
+			label: G("keys.next"),
+			icon: et,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: U("keys.previous"),
-			icon: or,
+			label: G("keys.previous"),
+			icon: he,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function gf({ name: e, nth: t }, n, r) {
+function mf({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: df,
-		part: _f
+		write: lf,
+		part: hf
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = ff(n, r).find(({ key: t }) => t === e);
+	let a = uf(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function _f() {
+function hf() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2485,7 +2485,7 @@ function _f() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var ep = {
+var gf = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2505,12 +2505,12 @@ var ep = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function tp(e) {
-	return e === "park" || e === "sendAndPark" ? B.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? re().length > 0 : e !== "invite" || D();
+function _f(e) {
+	return e === "park" || e === "sendAndPark" ? h.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? ne().length > 0 : e !== "invite" || C();
 }
-function np({ onClose: e }) {
-	let n = f(null), r = f(""), i = (e, t) => {
-		if (n.value !== t || [
+function ep({ onClose: e }) {
+	let t = B(null), r = B(""), i = (e, n) => {
+		if (t.value !== n || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -2518,91 +2518,91 @@ function np({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : so(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		r.value = a && ao(t, i) ? "" : U(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), n.value = null;
+		let i = e.key === "Escape" ? null : ao(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		r.value = a && ro(n, i) ? "" : G(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return p(ua, {
-		label: U("keys.title"),
+	return n(s, {
+		label: G("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			p("h2", { children: U("keys.title") }),
-			p("dl", { children: Object.keys(G).filter(tp).map((e) => p("div", { children: [p("dt", { children: U(ep[e]) }), p("dd", { children: no.includes(e) ? p("kbd", { children: K(e) }) : p("button", {
+			n("h2", { children: G("keys.title") }),
+			n("dl", { children: Object.keys(q).filter(_f).map((e) => n("div", { children: [n("dt", { children: G(gf[e]) }), n("dd", { children: eo.includes(e) ? n("kbd", { children: J(e) }) : n("button", {
 				type: "button",
-				"aria-label": U("keys.change", {
-					command: U(ep[e]),
-					key: K(e)
+				"aria-label": G("keys.change", {
+					command: G(gf[e]),
+					key: J(e)
 				}),
-				onClick: () => n.value = e,
+				onClick: () => t.value = e,
 				onKeyDown: (t) => i(t, e),
-				onBlur: () => n.value = null,
-				children: p("kbd", { children: n.value === e ? U("keys.press") : K(e) })
+				onBlur: () => t.value = null,
+				children: n("kbd", { children: t.value === e ? G("keys.press") : J(e) })
 			}) })] }, e)) }),
-			p("p", {
+			n("p", {
 				class: "trouble",
 				role: "alert",
 				children: r.value
 			}),
-			p("div", {
+			n("div", {
 				class: "row",
-				children: [p("span", {
+				children: [n("span", {
 					class: "grow small-text soft",
-					children: U("keys.how")
-				}), p(t, {
+					children: G("keys.how")
+				}), n(j, {
 					onClick: e,
-					children: U("keys.close")
+					children: G("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var rp = [
+var tp = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], ip = {
+], np = {
 	all: 8,
 	found: 12
 };
-function ap(e, t) {
-	let n = dt(t).split(/\s+/).filter(Boolean);
+function rp(e, t) {
+	let n = ut(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = dt(e).split(/[^\p{L}\p{N}]+/u);
+		let t = ut(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function op({ all: e, customer: t, onContact: n, onClose: r }) {
-	let a = f(""), o = f(0), s = v(null), { contacts: c } = fi(D() ? a.value : ""), l = c.map((e) => ({
+function ip({ all: e, customer: t, onContact: r, onClose: i }) {
+	let a = B(""), o = B(0), c = P(null), { contacts: l } = pi(C() ? a.value : ""), u = l.map((e) => ({
 		group: "contacts",
-		label: mi(e),
-		detail: hi(e),
-		icon: gn,
-		run: () => n(e)
-	})), u = [...ap(e, a.value), ...l], d = U(D() ? "commands.findContacts" : "commands.find"), m = rp.map((e) => ({
+		label: hi(e),
+		detail: gi(e),
+		icon: dt,
+		run: () => r(e)
+	})), d = [...rp(e, a.value), ...u], f = G(C() ? "commands.findContacts" : "commands.find"), p = tp.map((e) => ({
 		group: e,
-		rows: u.filter((t) => t.group === e).slice(0, a.value ? ip.found : ip.all)
-	})).filter(({ rows: e }) => e.length), h = m.flatMap((e) => e.rows), g = (e) => {
-		e && (r(), setTimeout(e.run));
+		rows: d.filter((t) => t.group === e).slice(0, a.value ? np.found : np.all)
+	})).filter(({ rows: e }) => e.length), m = p.flatMap((e) => e.rows), h = (e) => {
+		e && (i(), setTimeout(e.run));
 	};
-	return i(() => s.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), p(ua, {
-		label: U("commands.title"),
+	return g(() => c.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), n(s, {
+		label: G("commands.title"),
 		class: "palette",
-		onClose: r,
+		onClose: i,
 		children: [
-			p("div", {
+			n("div", {
 				class: "ask",
 				children: [
-					p(un, {}),
-					p("input", {
+					n(it, {}),
+					n("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": h.length ? `command-${o.value}` : void 0,
-						"aria-label": d,
-						placeholder: d,
+						"aria-activedescendant": m.length ? `command-${o.value}` : void 0,
+						"aria-label": f,
+						placeholder: f,
 						onInput: ({ currentTarget: e }) => {
 							a.value = e.value, o.value = 0;
 						},
@@ -2611,284 +2611,284 @@ function op({ all: e, customer: t, onContact: n, onClose: r }) {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) o.value = (o.value + t + h.length) % Math.max(1, h.length);
-							else if (e.key === "Enter" && !e.isComposing) g(h[o.value]);
+							if (t) o.value = (o.value + t + m.length) % Math.max(1, m.length);
+							else if (e.key === "Enter" && !e.isComposing) h(m[o.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					p("kbd", { children: "Esc" })
+					n("kbd", { children: "Esc" })
 				]
 			}),
-			p("div", {
+			n("div", {
 				id: "commands",
-				ref: s,
+				ref: c,
 				role: "listbox",
-				"aria-label": U("commands.title"),
+				"aria-label": G("commands.title"),
 				class: "found",
-				children: [m.map(({ group: e, rows: n }) => p("div", {
+				children: [p.map(({ group: e, rows: r }) => n("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [p("p", {
+					children: [n("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? U("commands.here", { name: t }) : U(`commands.${e}`)
-					}), n.map((e) => {
-						let t = h.indexOf(e), { icon: n, key: r, label: i, detail: a } = e;
-						return p("div", {
+						children: e === "here" ? G("commands.here", { name: t }) : G(`commands.${e}`)
+					}), r.map((e) => {
+						let t = m.indexOf(e), { icon: r, key: i, label: a, detail: s } = e;
+						return n("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
 							"aria-selected": t === o.value,
 							onPointerMove: () => o.value = t,
-							onClick: () => g(e),
+							onClick: () => h(e),
 							children: [
-								p(n, {}),
-								p("span", {
+								n(r, {}),
+								n("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
-										i,
+										a,
 										" ",
-										a && p("span", {
+										s && n("span", {
 											class: "soft small-text",
-											children: a
+											children: s
 										})
 									]
 								}),
-								r && p("kbd", { children: K(r) })
+								i && n("kbd", { children: J(i) })
 							]
 						}, t);
 					})]
-				}, e)), h.length === 0 && p("p", {
+				}, e)), m.length === 0 && n("p", {
 					class: "group",
-					children: U("commands.none")
+					children: G("commands.none")
 				})]
 			}),
-			p("p", {
+			n("p", {
 				class: "how",
-				children: [p("span", { children: [
-					p("kbd", { children: "↑" }),
+				children: [n("span", { children: [
+					n("kbd", { children: "↑" }),
 					" ",
-					p("kbd", { children: "↓" }),
+					n("kbd", { children: "↓" }),
 					" ",
-					U("commands.choose")
-				] }), p("span", { children: [
-					p("kbd", { children: "Enter" }),
+					G("commands.choose")
+				] }), n("span", { children: [
+					n("kbd", { children: "Enter" }),
 					" ",
-					U("commands.do")
+					G("commands.do")
 				] })]
 			})
 		]
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function sp({ desk: e }) {
+function ap({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? p(oi, {
+	return t ? n(si, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function cp({ desk: e }) {
-	return e.trouble.value ? p("p", {
+function op({ desk: e }) {
+	return e.trouble.value ? n("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, p(t, {
+		children: [e.trouble.value, n(j, {
 			bare: !0,
 			small: !0,
-			icon: F,
-			iconLabel: U("trouble.close"),
+			icon: w,
+			iconLabel: G("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function lp({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, i = W(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return p("section", {
+function sp({ one: e }) {
+	let { nick: t, contact: r, data: i } = e.facts.value, a = K(t), o = Object.entries(r).filter(([e, n]) => e !== "name" || n !== t);
+	return n("section", {
 		class: "contact-section",
-		children: [p("div", {
+		children: [n("div", {
 			class: "row who",
-			children: [p(tn, {
-				name: i,
+			children: [n(re, {
+				name: a,
 				class: "big"
-			}), p("div", {
+			}), n("div", {
 				class: "grow",
-				children: [p("h2", {
+				children: [n("h2", {
 					dir: "auto",
-					children: i
-				}), p(up, { facts: e.facts.value })]
+					children: a
+				}), n(cp, { facts: e.facts.value })]
 			})]
-		}), p("dl", {
+		}), n("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => p(di, {
+			children: [...o, ...Object.entries(i)].map(([e, t]) => n(fi, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function up({ facts: { identity: e, link: t } }) {
-	let n = e !== "" || t?.verified;
-	return p("p", {
+function cp({ facts: { identity: e, link: t } }) {
+	let r = e !== "" || t?.verified;
+	return n("p", {
 		class: "small-text soft row",
-		children: [n ? p(de, {
+		children: [r ? n(f, {
 			size: "small",
 			class: "proved"
-		}) : p(ct, { size: "small" }), p("span", {
+		}) : n(nr, { size: "small" }), n("span", {
 			class: "cut",
-			children: e ? U("person.proved", { identity: o(e) }) : U(n ? "person.verified" : "person.said")
+			children: e ? G("person.proved", { identity: A(e) }) : G(r ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function dp({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: d } = t.facts.value, { session: f } = t, m = ui(n?.contact_id ?? f, f, n?.seq), h = n?.previous, { value: g } = m.profile.data, _ = c !== "" && !g && !!m.profile.problem.value, { data: v } = le(async () => _ ? ur(f) : null, `${f} ${_}`), y = v.value?.address, b = y ? [{
+function lp({ desk: e, one: t }) {
+	let { link: r, nick: i, unit: a, contact: o, data: s, phase: c, channel: l, invitedAs: u, isClosed: d } = t.facts.value, { session: f } = t, p = di(r?.contact_id ?? f, f, r?.seq), m = r?.previous, { value: h } = p.profile.data, g = l !== "" && !h && !!p.profile.problem.value, { data: _ } = ue(async () => g ? dr(f) : null, `${f} ${g}`), v = _.value?.address, y = v ? [{
 		kind: "channel",
-		scope: c,
-		value: y,
+		scope: l,
+		value: v,
 		verified: !1
-	}] : [], x = {
-		name: g?.attributes.name ?? r,
-		identifiers: g?.identifiers ?? b,
-		channel: c
+	}] : [], b = {
+		name: h?.attributes.name ?? i,
+		identifiers: h?.identifiers ?? y,
+		channel: l
 	};
-	return p(li, {
-		contact: m,
+	return n(ui, {
+		contact: p,
 		conversation: {
 			session: f,
-			name: W(r),
-			unit: i,
-			attributes: a,
+			name: K(i),
+			unit: a,
+			attributes: o,
 			revision: JSON.stringify([
-				n?.seq,
-				m.profile.data.value?.version,
-				o
+				r?.seq,
+				p.profile.data.value?.version,
+				s
 			])
 		},
-		status: p(up, { facts: t.facts.value }),
-		actions: p(P, { children: [p(gr, {
-			recipient: x,
+		status: n(cp, { facts: t.facts.value }),
+		actions: n(T, { children: [n(_r, {
+			recipient: b,
 			onOpen: (t) => e.newMessage.value = t
-		}), !l && p(pr, {
+		}), !u && n(mr, {
 			session: f,
-			name: W(r),
-			isOnChannel: c !== "",
+			name: K(i),
+			isOnChannel: l !== "",
 			revision: d
 		})] }),
-		readOnly: s === "done",
+		readOnly: c === "done",
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			y && p(di, {
+			v && n(fi, {
 				name: "channel",
-				value: y
+				value: v
 			}),
-			Object.entries(o).map(([e, t]) => p(di, {
+			Object.entries(s).map(([e, t]) => n(fi, {
 				name: e,
 				value: t
 			}, e)),
-			h && p(ci, {
-				label: U("person.previous"),
+			m && n(li, {
+				label: G("person.previous"),
 				children: [
-					u(h.agent),
+					V(m.agent),
 					", ",
-					gt(h.at)
+					ir(m.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var fp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function pp(e, t) {
-	let { records: n } = await N("GET /v1/records", { query: {
+var up = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function dp(e, t) {
+	let { records: n } = await pn("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && fp(t, n));
+	return n.filter((n) => n.session !== e && up(t, n));
 }
 // src/desk/side/Earlier.tsx
-var mp = 5;
-function hp({ one: e }) {
-	let n = f([]), r = f(!1), { session: i } = e;
-	if (l(() => {
-		let { contact: t, identity: r } = e.facts.value;
-		!B.value || !r && Object.keys(t).every((e) => e === "name") || n.peek().length || pp(i, {
-			contact: t,
+var fp = 5;
+function pp({ one: e }) {
+	let t = B([]), r = B(!1), { session: i } = e;
+	if (te(() => {
+		let { contact: n, identity: r } = e.facts.value;
+		!h.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || dp(i, {
+			contact: n,
 			identity: r
 		}).then((e) => {
-			n.value = e;
+			t.value = e;
 		}).catch(() => {});
-	}), n.value.length === 0) return null;
-	let a = r.value ? n.value : n.value.slice(0, mp);
-	return p("section", { children: [
-		p("h2", { children: [
-			U("earlier.title"),
+	}), t.value.length === 0) return null;
+	let a = r.value ? t.value : t.value.slice(0, fp);
+	return n("section", { children: [
+		n("h2", { children: [
+			G("earlier.title"),
 			" ",
-			p("span", {
+			n("span", {
 				class: "small-text soft",
-				children: n.value.length
+				children: t.value.length
 			})
 		] }),
-		p("ul", {
+		n("ul", {
 			class: "past",
-			children: a.map((t) => p("li", { children: p("button", {
+			children: a.map((t) => n("li", { children: n("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					p(rr, { size: "small" }),
-					p("span", {
+					n(oe, { size: "small" }),
+					n("span", {
 						class: "cut",
-						children: [w(t.service), t.disposition && m(t.disposition)].filter(Boolean).join(", ")
+						children: [F(t.service), t.disposition && lr(t.disposition)].filter(Boolean).join(", ")
 					}),
-					p("time", {
+					n("time", {
 						dateTime: t.started,
-						children: _n(t.started)
+						children: en(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		a.length < n.value.length && p(t, {
+		a.length < t.value.length && n(j, {
 			bare: !0,
 			small: !0,
 			onClick: () => r.value = !0,
-			children: U("earlier.all", { count: n.value.length })
+			children: G("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var gp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? U("people.you") : n.party(e)?.nick || (t ? u(t) : "");
-function _p({ one: e }) {
-	let { notes: n, phase: r } = e.facts.value, i = f(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
-	return !o && n.length === 0 ? null : p("section", { children: [
-		p("h2", { children: [U("notes.title"), o && !i.value && p(t, {
+var mp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? G("people.you") : n.party(e)?.nick || (t ? V(t) : "");
+function hp({ one: e }) {
+	let { notes: t, phase: r } = e.facts.value, i = B(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
+	return !o && t.length === 0 ? null : n("section", { children: [
+		n("h2", { children: [G("notes.title"), o && !i.value && n(j, {
 			bare: !0,
 			small: !0,
-			icon: er,
+			icon: sn,
 			onClick: () => i.value = !0,
-			children: U("notes.add")
+			children: G("notes.add")
 		})] }),
-		n.map((t) => p("div", {
+		t.map((t) => n("div", {
 			class: "saved-note",
-			children: [p(eo, {
+			children: [n(ga, {
 				text: t.text,
 				markdown: !0
-			}), p("span", {
+			}), n("span", {
 				class: "small-text soft",
 				children: [
-					gp(t, e),
+					mp(t, e),
 					" ",
-					nt(t.at)
+					de(t.at)
 				]
 			})]
 		}, t.seq)),
-		i.value && p("form", {
+		i.value && n("form", {
 			class: "new-note",
 			onSubmit: (t) => {
 				t.preventDefault(), a.value.trim() && e.model.thread.post({
@@ -2896,268 +2896,268 @@ function _p({ one: e }) {
 					text: a.value.trim()
 				}), a.value = "", i.value = !1;
 			},
-			children: [p("textarea", {
+			children: [n("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": U("notes.text"),
+				"aria-label": G("notes.text"),
 				value: a.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => a.value = e.value
-			}), p("div", {
+			}), n("div", {
 				class: "row",
-				children: [p(t, {
+				children: [n(j, {
 					type: "submit",
 					small: !0,
-					children: U("notes.save")
-				}), p(t, {
+					children: G("notes.save")
+				}), n(j, {
 					bare: !0,
 					small: !0,
 					onClick: () => i.value = !1,
-					children: U("notes.later")
+					children: G("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function em({ one: e }) {
-	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return i.length === 0 ? null : p("section", { children: [p("h2", { children: U("people.title") }), p("ul", {
+function gp({ one: e }) {
+	let { here: t, me: i, consults: a } = e.facts.value, o = [...t.values()].filter(({ role: e }) => e !== "flow");
+	return o.length === 0 ? null : n("section", { children: [n("h2", { children: G("people.title") }), n("ul", {
 		class: "people",
-		children: [i.map((t) => p("li", {
-			class: tm(t) ? "unseen-by-customer" : "",
+		children: [o.map((t) => n("li", {
+			class: _p(t) ? "unseen-by-customer" : "",
 			children: [
-				p(tn, {
+				n(re, {
 					name: t.nick ?? "",
-					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: _ } : {}
+					highlighted: t.party === i,
+					...t.role === "bot" ? { icon: r } : {}
 				}),
-				p("span", {
+				n("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? U("people.you") : W(t.nick)
+					children: t.party === i ? G("people.you") : K(t.nick)
 				}),
-				p("span", {
+				n("span", {
 					class: "small-text soft",
-					children: nm(t, e)
+					children: em(t, e)
 				}),
-				J(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => p(sl, {
+				X(e.facts.value) && a.filter(({ agent: e }) => e === t.agent).map((t) => n(al, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => p(cl, {
+		}, t.party)), a.filter(({ agent: e }) => !e).map((t) => n(ol, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var tm = ({ audience: e = "all" }) => e !== "all";
-function nm(e, t) {
-	if (e.away) return U("people.away");
-	if (t.model.typists.value.has(e.party)) return U("people.writes");
+var _p = ({ audience: e = "all" }) => e !== "all";
+function em(e, t) {
+	if (e.away) return G("people.away");
+	if (t.model.typists.value.has(e.party)) return G("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? U(`people.${n.mode}`) : e.audience === "supervisors" ? U("people.watches") : tm(e) ? U("people.coaches") : e.role === "customer" ? U("people.customer") : e.party === t.facts.value.me ? U("people.youAnswer") : U(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? G(`people.${n.mode}`) : e.audience === "supervisors" ? G("people.watches") : _p(e) ? G("people.coaches") : e.role === "customer" ? G("people.customer") : e.party === t.facts.value.me ? G("people.youAnswer") : G(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function rm({ desk: e, one: n, isOpen: r, onClose: i }) {
-	let { phase: a, audience: o, invitedAs: s } = n.facts.value;
-	return p("aside", {
+function tm({ desk: e, one: t, isOpen: r, onClose: i }) {
+	let { phase: a, audience: o, invitedAs: s } = t.facts.value;
+	return n("aside", {
 		class: `side ${r ? "open" : ""}`,
-		"aria-label": U("person.title"),
+		"aria-label": G("person.title"),
 		children: [
-			p(t, {
+			n(j, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: F,
-				iconLabel: U("person.close"),
+				icon: w,
+				iconLabel: G("person.close"),
 				onClick: i
 			}),
-			D() && a !== "taking" ? p(dp, {
+			C() && a !== "taking" ? n(lp, {
 				desk: e,
-				one: n
-			}) : p(P, { children: [p(lp, { one: n }), !D() && p(hp, { one: n }, n.session)] }),
-			p(_p, { one: n }),
-			p(em, { one: n }),
-			o === "all" && !s && p(al, {
-				one: n,
+				one: t
+			}) : n(T, { children: [n(sp, { one: t }), !C() && n(pp, { one: t }, t.session)] }),
+			n(hp, { one: t }),
+			n(gp, { one: t }),
+			o === "all" && !s && n(rl, {
+				one: t,
 				hidden: a === "done" || a === "taking"
 			}),
-			n.canPark && p(lu, { one: n })
+			t.canPark && n(su, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var im = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, am = E(im());
-addEventListener("hashchange", () => am.value = im());
-function om({ desk: e, session: t }) {
-	i(() => d(() => e.socket.lastReceivedAt), [e]);
-	let n = f(!1), { value: r } = e.current, a = e.offers.value.find((e) => e.session === t);
-	return p("div", {
+var nm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, rm = D(nm());
+addEventListener("hashchange", () => rm.value = nm());
+function im({ desk: t, session: r }) {
+	g(() => e(() => t.socket.lastReceivedAt), [t]);
+	let i = B(!1), { value: a } = t.current, o = t.offers.value.find((e) => e.session === r);
+	return n("div", {
 		class: "staff desk embedded",
 		children: [
-			p("main", { children: [r && !a ? p("div", {
+			n("main", { children: [a && !o ? n("div", {
 				class: "panel",
-				"data-phase": r.facts.value.phase,
-				"data-session": t,
-				children: [p(rf, {
-					desk: e,
-					one: r,
-					onPerson: () => n.value = !n.value
-				}), p(rm, {
-					desk: e,
-					one: r,
-					isOpen: n.value,
-					onClose: () => n.value = !1
+				"data-phase": a.facts.value.phase,
+				"data-session": r,
+				children: [n(tf, {
+					desk: t,
+					one: a,
+					onPerson: () => i.value = !i.value
+				}), n(tm, {
+					desk: t,
+					one: a,
+					isOpen: i.value,
+					onClose: () => i.value = !1
 				})]
-			}) : p("section", {
+			}) : n("section", {
 				class: "sheet wide",
-				"aria-label": U("empty.title"),
-				children: p("div", {
+				"aria-label": G("empty.title"),
+				children: n("div", {
 					class: "empty",
-					children: a ? p("ul", {
-						"aria-label": U("offer.title"),
-						children: p(uo, {
-							offer: a,
+					children: o ? n("ul", {
+						"aria-label": G("offer.title"),
+						children: n(co, {
+							offer: o,
 							rings: !0,
-							onAccept: () => e.accept(a),
-							onDecline: () => e.decline(a)
+							onAccept: () => t.accept(o),
+							onDecline: () => t.decline(o)
 						})
-					}) : p("p", {
+					}) : n("p", {
 						role: "status",
-						children: U("embedded.notYours")
+						children: G("embedded.notYours")
 					})
 				})
-			}), p(cp, { desk: e })] }),
-			p(sp, { desk: e }),
-			p("footer", {
-				class: `status ${fe.value ? "" : "lost"}`,
+			}), n(op, { desk: t })] }),
+			n(ap, { desk: t }),
+			n("footer", {
+				class: `status ${tn.value ? "" : "lost"}`,
 				children: [
-					p("h1", {
+					n("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					p("span", { class: "grow" }),
-					p(mn, { state: e.socket.state.value })
+					n("span", { class: "grow" }),
+					n(mn, { state: t.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function sm({ desk: e }) {
-	let t = g.value.filter(({ personal: e, own: t }) => e && !t);
-	return p(P, { children: [e.workbins.listings.value.map((t) => p(cm, {
+function am({ desk: e }) {
+	let t = E.value.filter(({ personal: e, own: t }) => e && !t);
+	return n(T, { children: [e.workbins.listings.value.map((t) => n(om, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && p("select", {
+	}, t.workbin)), t.length > 0 && n("select", {
 		class: "field colleague-workbin",
-		"aria-label": U("workbin.colleague"),
+		"aria-label": G("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [p("option", {
+		children: [n("option", {
 			value: "",
-			children: U("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => p("option", {
+			children: G("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => n("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function cm({ desk: e, listing: n }) {
-	let { workbin: r, hasMore: i } = n, a = n.entries.filter(({ session: t }) => !e.isActive(t));
+function om({ desk: e, listing: t }) {
+	let { workbin: r, hasMore: i } = t, a = t.entries.filter(({ session: t }) => !e.isActive(t));
 	if (a.length === 0 && r !== e.workbins.colleague.value) return null;
-	let o = he(r);
-	return p("section", {
+	let o = _(r);
+	return n("section", {
 		class: "workbin",
 		"aria-label": o,
 		children: [
-			p("h2", { children: [
-				p("b", { children: o }),
+			n("h2", { children: [
+				n("b", { children: o }),
 				" ",
 				a.length,
 				i && "+",
 				" ",
-				p("span", { children: U("workbin.order") })
+				n("span", { children: G("workbin.order") })
 			] }),
-			p("ul", { children: a.map((t) => p(lm, {
+			n("ul", { children: a.map((t) => n(sm, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			i && p(t, {
+			i && n(j, {
 				bare: !0,
 				small: !0,
 				class: "more",
 				onClick: () => e.workbins.showMore(r),
-				children: U("workbin.more")
+				children: G("workbin.more")
 			})
 		]
 	});
 }
-function lm({ desk: e, entry: n }) {
-	let { session: r, nick: i, due: a, unread: o, head: s } = n, l = W(i), u = e.preview.value?.session === r;
-	return p("li", {
+function sm({ desk: e, entry: t }) {
+	let { session: r, nick: i, due: a, unread: s, head: c } = t, l = K(i), u = e.preview.value?.session === r;
+	return n("li", {
 		class: "takeable",
-		children: [p("button", {
+		children: [n("button", {
 			type: "button",
-			class: `line brief ${o ? "unread" : ""} ${u ? "here" : ""}`,
+			class: `line brief ${s ? "unread" : ""} ${u ? "here" : ""}`,
 			"aria-current": u ? "true" : void 0,
-			onClick: () => e.showPreview(n),
+			onClick: () => e.showPreview(t),
 			children: [
-				p(cr, {}),
-				p("span", {
+				n(o, {}),
+				n("span", {
 					class: "name",
 					children: [
-						p("b", {
+						n("b", {
 							class: "cut",
 							dir: "auto",
 							children: l
 						}),
-						o && p("span", {
+						s && n("span", {
 							class: "count",
-							children: U("workbin.unread")
+							children: G("workbin.unread")
 						}),
-						p(H, {
-							channel: s.channel,
+						n(W, {
+							channel: c.channel,
 							bare: !0
 						})
 					]
 				}),
-				p("span", {
+				n("span", {
 					class: "time",
-					children: I(a, c.value)
+					children: L(a, z.value)
 				})
 			]
-		}), p(t, {
+		}), n(j, {
 			bare: !0,
 			small: !0,
-			"aria-label": U("workbin.resumeWhom", { name: l }),
+			"aria-label": G("workbin.resumeWhom", { name: l }),
 			disabled: e.pulling.value.has(r),
 			onClick: () => void e.pull(r),
-			children: U("workbin.resume")
+			children: G("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var Q = [
+var cm = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function um({ phase: e, since: t }) {
+function lm({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var dm = {
-	waiting: (e, t) => $(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => $(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => $(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => $(t.doneAt, e.doneAt)
-}, $ = (e, t) => e < t ? -1 : +(e > t);
+var um = {
+	waiting: (e, t) => dm(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => dm(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => dm(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => dm(t.doneAt, e.doneAt)
+}, dm = (e, t) => e < t ? -1 : +(e > t);
 function fm(e) {
-	let t = (t) => e.filter(({ facts: e }) => um(e) === t).sort((e, n) => dm[t](e.facts, n.facts)).map(({ session: e }) => e);
+	let t = (t) => e.filter(({ facts: e }) => lm(e) === t).sort((e, n) => um[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3167,13 +3167,13 @@ function fm(e) {
 }
 function pm(e) {
 	let t;
-	return n(() => {
+	return m(() => {
 		let n = e();
-		return t = t && Q.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && cm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
 function mm(e, t) {
-	let n = new Set(Q.flatMap((e) => t[e])), r = new Set(Q.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+	let n = new Set(cm.flatMap((e) => t[e])), r = new Set(cm.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3183,65 +3183,65 @@ function mm(e, t) {
 }
 // src/desk/list/Line.tsx
 var hm = 300;
-function gm({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, f = W(i), m = e.model.typists.value.has(c), h = a?.by === e.facts.value.customer, g = O(() => !a || h ? a?.text ?? "" : na(a.text), [a, h]), _ = t || s === "done" ? "" : e.unsent, v = _ || (m ? U("line.writes") : s === "taking" ? U("line.taking") : g), y = p("span", {
+function gm({ one: e, isHere: t, brief: r, onOpen: i }) {
+	let { nick: a, last: o, since: s, phase: c, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = K(a), m = e.model.typists.value.has(l), h = o?.by === e.facts.value.customer, g = M(() => !o || h ? o?.text ?? "" : na(o.text), [o, h]), _ = t || c === "done" ? "" : e.unsent, v = _ || (m ? G("line.writes") : c === "taking" ? G("line.taking") : g), y = n("span", {
 		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && p("b", {
+		children: [_ && n("b", {
 			class: "draft",
-			children: [U("line.draft"), " "]
+			children: [G("line.draft"), " "]
 		}), v]
-	}), b = o && !n ? A(o) : 0, x = mo(e.facts.value);
-	return p("li", { children: p("button", {
+	}), b = s && !r ? k(s) : 0, x = fo(e.facts.value);
+	return n("li", { children: n("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${x || b >= hm ? "hot" : b >= hm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${r ? "brief" : `tide ${x || b >= hm ? "hot" : b >= hm * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
 		style: { "--t": x ? 1 : b / hm },
-		onClick: () => r(e.session),
+		onClick: () => i(e.session),
 		children: [
-			p(dr, { channel: u }),
-			p("span", {
+			n(fr, { channel: d }),
+			n("span", {
 				class: "name",
 				children: [
-					p("b", {
+					n("b", {
 						class: "cut",
 						dir: "auto",
-						children: f
+						children: p
 					}),
-					d > 0 && p("span", {
+					f > 0 && n("span", {
 						class: "count",
-						children: [d, p("span", {
+						children: [f, n("span", {
 							class: "unseen",
-							children: [" ", U("line.unread", { count: d })]
+							children: [" ", G("line.unread", { count: f })]
 						})]
 					}),
-					p(H, {
-						channel: u,
+					n(W, {
+						channel: d,
 						bare: !0
 					}),
-					x && p("span", {
+					x && n("span", {
 						class: "overdue",
-						children: U("line.overdue")
+						children: G("line.overdue")
 					}),
-					l && p("span", {
-						class: `invited ${l}`,
-						children: U(`invite.${l}`)
+					u && n("span", {
+						class: `invited ${u}`,
+						children: G(`invite.${u}`)
 					}),
-					n && y
+					r && y
 				]
 			}),
-			p("span", {
+			n("span", {
 				class: "time",
-				children: o && !n ? V(b) : a && p(_m, { at: a.at })
+				children: s && !r ? U(b) : o && n(_m, { at: o.at })
 			}),
-			!n && y
+			!r && y
 		]
 	}) });
 }
 function _m({ at: e }) {
-	let t = Math.floor(A(e) / 60);
-	return t < 1 ? p(P, { children: U("line.now") }) : t < 60 ? p(P, { children: U("line.minutes", { minutes: t }) }) : p(P, { children: pt(e, c.value) === 0 ? nt(e) : _n(e, c.value) });
+	let t = Math.floor(k(e) / 60);
+	return t < 1 ? n(T, { children: G("line.now") }) : t < 60 ? n(T, { children: G("line.minutes", { minutes: t }) }) : n(T, { children: rt(e, z.value) === 0 ? de(e) : en(e, z.value) });
 }
 // src/desk/list/Lines.tsx
 var eh = 8e3, th = {
@@ -3250,175 +3250,175 @@ var eh = 8e3, th = {
 	filing: "list.file",
 	finished: "list.newest"
 };
-function nh({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = ah(e), { value: o } = e.offers;
-	return p("aside", {
+function nh({ desk: e, onCommands: t, onOpen: r }) {
+	let { order: i, onPointer: a, onRest: o } = ah(e), { value: s } = e.offers;
+	return n("aside", {
 		class: "lines",
-		"aria-label": U("list.title"),
+		"aria-label": G("list.title"),
 		children: [
-			p("h1", {
+			n("h1", {
 				class: "unseen",
-				children: U("list.title")
+				children: G("list.title")
 			}),
-			p(mc, {
+			n(fc, {
 				desk: e,
 				onCommands: t
 			}),
-			p("p", {
+			n("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && q(o[0], "notify.offer")
+				children: s[0] && Y(s[0], "notify.offer")
 			}),
-			p(rh, { desk: e }),
-			p(hc, { desk: e }),
-			p("ul", {
+			n(rh, { desk: e }),
+			n(pc, { desk: e }),
+			n("ul", {
 				class: "offers",
-				"aria-label": U("offer.title"),
-				children: o.map((t, n) => p(uo, {
+				"aria-label": G("offer.title"),
+				children: s.map((t, r) => n(co, {
 					offer: t,
-					rings: n === 0,
+					rings: r === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			p("div", {
+			n("div", {
 				class: "scroll",
-				onPointerMove: i,
-				onPointerLeave: a,
-				onFocusIn: i,
-				onFocusOut: a,
+				onPointerMove: a,
+				onPointerLeave: o,
+				onFocusIn: a,
+				onFocusOut: o,
 				children: [
-					Q.map((t) => (t === "waiting" || r[t].length > 0) && p(ih, {
+					cm.map((t) => (t === "waiting" || i[t].length > 0) && n(ih, {
 						part: t,
-						order: r,
+						order: i,
 						desk: e,
-						onOpen: n
+						onOpen: r
 					}, t)),
-					p(dl, { desk: e }),
-					p(sm, { desk: e })
+					n(ll, { desk: e }),
+					n(am, { desk: e })
 				]
 			})
 		]
 	});
 }
 function rh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(mo).map(({ nick: e }) => U("sheet.overdue", { name: o(W(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => U("workbin.wrote", { name: o(W(e)) }))];
-	return p("p", {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(fo).map(({ nick: e }) => G("sheet.overdue", { name: A(K(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => G("workbin.wrote", { name: A(K(e)) }))];
+	return n("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function ih({ part: e, order: t, desk: n, onOpen: r }) {
-	let i = `part-${e}`, { value: a } = n.conversations;
-	return p("section", {
-		"aria-labelledby": i,
+function ih({ part: e, order: t, desk: r, onOpen: i }) {
+	let a = `part-${e}`, { value: o } = r.conversations;
+	return n("section", {
+		"aria-labelledby": a,
 		class: e,
-		children: [p("h2", { children: [
-			p("b", {
-				id: i,
-				children: U(`list.${e}`)
+		children: [n("h2", { children: [
+			n("b", {
+				id: a,
+				children: G(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && p("span", { children: U(th[e]) })
-		] }), p("ul", { children: t[e].map((t) => {
-			let i = a.get(t);
-			return i ? p(gm, {
-				one: i,
+			t[e].length > 1 && n("span", { children: G(th[e]) })
+		] }), n("ul", { children: t[e].map((t) => {
+			let a = o.get(t);
+			return a ? n(gm, {
+				one: a,
 				brief: e !== "waiting",
-				isHere: t === n.chosen.value,
-				onOpen: r
+				isHere: t === r.chosen.value,
+				onOpen: i
 			}, t) : null;
 		}) })]
 	});
 }
 function ah(e) {
-	let t = f(!1), n = v(e.order.peek()), r = v(void 0), { value: a } = e.order;
-	n.current = t.value ? mm(n.current, a) : a;
-	let o = () => {
+	let t = B(!1), n = P(e.order.peek()), r = P(void 0), { value: i } = e.order;
+	n.current = t.value ? mm(n.current, i) : i;
+	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return i(() => o, []), {
+	return g(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(o, eh), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, eh), t.value = !0;
 		},
-		onRest: o
+		onRest: a
 	};
 }
 // src/desk/list/Status.tsx
 var oh = 2, sh = ({ frame: e }) => e.op === "send" || e.op === "note";
 function ch({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${o(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(sh).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, oh);
-	return p(P, { children: [
-		t && p("span", { children: [
-			p("b", { children: n }),
+	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${A(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(sh).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, oh);
+	return n(T, { children: [
+		t && n("span", { children: [
+			n("b", { children: r }),
 			" ",
-			U(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			G(r === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		r && p("span", {
+		i && n("span", {
 			class: "cut",
-			children: U("status.external", { names: r })
+			children: G("status.external", { names: i })
 		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => p("span", { children: [
-			j(e),
+		o.map(({ queue: e, waiting: t, longest_since: r }) => n("span", { children: [
+			N(e),
 			":",
 			" ",
-			t ? U("status.line", {
+			t ? G("status.line", {
 				count: t,
-				time: n ? V(A(n)) : ""
-			}) : U("status.nobody")
+				time: r ? U(k(r)) : ""
+			}) : G("status.nobody")
 		] }, e)),
-		!fe.value && p(P, { children: [i > 0 && p("span", { children: U("status.unsent", { count: i }) }), p("button", {
+		!tn.value && n(T, { children: [a > 0 && n("span", { children: G("status.unsent", { count: a }) }), n("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: U("status.try")
+			children: G("status.try")
 		})] }),
-		hs.value && Z.value !== "off" && p("span", {
+		ps.value && $.value !== "off" && n("span", {
 			class: "mute",
-			children: U("status.mute")
+			children: G("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
-function lh({ desk: e, entry: n }) {
-	let r = e.workbins.find(n.session), { session: i, nick: a, service: s, due: c, unread: l, head: u } = r ?? n, d = W(a), f = l ? U("workbin.wrote", { name: o(d) }) : U("done.parked", { due: I(c) });
-	return p("section", {
+function lh({ desk: e, entry: t }) {
+	let r = e.workbins.find(t.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? t, u = K(a), d = c ? G("workbin.wrote", { name: A(u) }) : G("done.parked", { due: L(s) });
+	return n("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": U("sheet.title", { name: d }),
+		"aria-label": G("sheet.title", { name: u }),
 		children: [
-			p("header", { children: [
-				p("h2", {
+			n("header", { children: [
+				n("h2", {
 					class: "cut",
 					dir: "auto",
-					children: d
+					children: u
 				}),
-				p(H, { channel: u.channel }),
-				p("span", {
+				n(W, { channel: l.channel }),
+				n("span", {
 					class: "soft cut grow",
-					children: w(s)
+					children: F(o)
 				})
 			] }),
-			p(td, { session: i }, u.last_activity),
-			p("div", {
+			n(_u, { session: i }, l.last_activity),
+			n("div", {
 				class: "done row",
 				children: [
-					p("span", {
+					n("span", {
 						class: "grow",
-						children: r ? f : U("workbin.gone")
+						children: r ? d : G("workbin.gone")
 					}),
-					r && p(t, {
+					r && n(j, {
 						primary: !0,
 						disabled: e.pulling.value.has(i),
 						onClick: () => void e.pull(i),
-						children: U("workbin.resume")
+						children: G("workbin.resume")
 					}),
-					p(t, {
+					n(j, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: U("done.close")
+						children: G("done.close")
 					})
 				]
 			})
@@ -3427,69 +3427,69 @@ function lh({ desk: e, entry: n }) {
 }
 // src/desk/sheet/Empty.tsx
 function uh({ desk: e }) {
-	let n = e.own.value?.state === "ready", r = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? ul(e)[0], [i] = e.offers.value;
-	return i ? p("section", {
+	let t = e.own.value?.state === "ready", r = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? cl(e)[0], [i] = e.offers.value;
+	return i ? n("section", {
 		class: "sheet wide",
-		"aria-label": U("empty.title"),
-		children: p("div", {
+		"aria-label": G("empty.title"),
+		children: n("div", {
 			class: "empty",
 			children: [
-				p(dh, {}),
-				p("h2", { children: q(i, "title.offer") }),
-				p("p", { children: U("empty.offer", { key: K("accept") }) })
+				n(dh, {}),
+				n("h2", { children: Y(i, "title.offer") }),
+				n("p", { children: G("empty.offer", { key: J("accept") }) })
 			]
 		})
-	}) : p("section", {
+	}) : n("section", {
 		class: "sheet wide",
-		"aria-label": U("empty.title"),
-		children: p("div", {
+		"aria-label": G("empty.title"),
+		children: n("div", {
 			class: "empty",
 			children: [
-				p(dh, {}),
-				p("h2", { children: U(r ? "empty.some" : "empty.nobody") }),
-				p("p", { children: U(n ? "empty.ready" : "empty.notReady") }),
-				!n && e.own.value && p(t, {
+				n(dh, {}),
+				n("h2", { children: G(r ? "empty.some" : "empty.nobody") }),
+				n("p", { children: G(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && n(j, {
 					primary: !0,
 					onClick: () => {
-						cc(), e.go("ready");
+						oc(), e.go("ready");
 					},
-					children: U("own.go")
+					children: G("own.go")
 				})
 			]
 		})
 	});
 }
-var dh = () => p("svg", {
+var dh = () => n("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		p("path", {
+		n("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		p("path", {
+		n("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		p("path", {
+		n("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		p("path", {
+		n("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		p("path", {
+		n("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 }), fh = 10, ph = 3e4, mh = [200, 2e3], hh = class {
 	constructor() {
-		e(this, "resource", new sr(() => this.read())), e(this, "listings", n(() => this.resource.data.value ?? [])), e(this, "unread", n(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), e(this, "colleague", E("")), e(this, "pages", new Map()), e(this, "timers", []), e(this, "poll", void 0);
+		R(this, "resource", new or(() => this.read())), R(this, "listings", m(() => this.resource.data.value ?? [])), R(this, "unread", m(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), R(this, "colleague", D("")), R(this, "pages", new Map()), R(this, "timers", []), R(this, "poll", void 0);
 	}
 	start() {
 		this.poll = setInterval(() => document.hidden || void this.resource.load(), ph);
@@ -3513,15 +3513,15 @@ var dh = () => p("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!B.peek()?.services.some((e) => e.async)) return [];
-		g.value = (await N("GET /v1/workbins", {})).workbins;
-		let e = g.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!h.peek()?.services.some((e) => e.async)) return [];
+		E.value = (await pn("GET /v1/workbins", {})).workbins;
+		let e = E.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await N("GET /v1/workbins/{workbin}", {
+			let e = await pn("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
@@ -3539,26 +3539,26 @@ var dh = () => p("svg", {
 };
 // src/desk/state/board.ts
 async function gh(e) {
-	await k() && e.send({
+	await O() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
 var _h = class {
-	constructor(t, r, i) {
-		e(this, "session", void 0), e(this, "model", void 0), e(this, "facts", void 0), e(this, "unread", void 0), e(this, "to", E("all")), e(this, "fresh", E(void 0)), e(this, "past", E(null)), e(this, "dialog", E(null)), e(this, "store", void 0), e(this, "seen", E(0)), e(this, "next", po), this.session = t, this.store = r.store, this.model = r.socket.open(t, {
-			serverStarts: i,
+	constructor(e, t, n) {
+		R(this, "session", void 0), R(this, "model", void 0), R(this, "facts", void 0), R(this, "unread", void 0), R(this, "to", D("all")), R(this, "fresh", D(void 0)), R(this, "past", D(null)), R(this, "dialog", D(null)), R(this, "store", void 0), R(this, "seen", D(0)), R(this, "next", uo), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+			serverStarts: n,
 			onEvent: (e) => {
-				this.next = ho(this.next, e, r.agent);
+				this.next = po(this.next, e, t.agent);
 			}
-		}), this.facts = n(() => this.model.events.value.length ? this.next : po), z(() => {
+		}), this.facts = m(() => this.model.events.value.length ? this.next : uo), S(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = n(() => this.news().length);
+		}), this.unread = m(() => this.news().length);
 	}
 	draft(e) {
 		return _i(this.store, `session.${this.session}.draft.${e}`);
@@ -3584,7 +3584,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return J(e) && y(e.service)?.async === !0;
+		return X(e) && i(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -3594,7 +3594,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = z(() => {
+		let t = this.lastShown, n = S(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -3629,15 +3629,15 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 }, eg = 2e3, tg = class {
 	constructor() {
-		e(this, "all", E([])), e(this, "told", new Set());
+		R(this, "all", D([])), R(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? L.now()
+			heard: t?.heard ?? ot.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - L.now() + eg);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ot.now() + eg);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3665,8 +3665,8 @@ function ig(e, t) {
 }
 // src/desk/state/desk.ts
 var ag = 10, og = 3e3, sg = 300, cg = class {
-	constructor(t, r = null) {
-		e(this, "agent", void 0), e(this, "socket", void 0), e(this, "store", void 0), e(this, "conversations", E(new Map())), e(this, "own", E(null)), e(this, "wanted", E(null)), e(this, "board", E(null)), e(this, "trouble", E("")), e(this, "tab", void 0), e(this, "chosen", E(null)), e(this, "current", n(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), e(this, "order", void 0), e(this, "offered", new tg()), e(this, "offers", this.offered.all), e(this, "workbins", new hh()), e(this, "preview", E(null)), e(this, "newMessage", E(null)), e(this, "pulling", E(new Set())), e(this, "since", Date.now()), e(this, "reading", void 0), e(this, "ends", []), e(this, "only", void 0), e(this, "wantsToWrite", !1), this.only = r, this.agent = t.agent, this.store = new ge("localStorage", `holdfast.desk.${t.agent}.`), this.tab = new ge("sessionStorage", `holdfast.desk.${t.agent}.`), this.chosen.value = r ?? this.tab.get("chosen"), this.socket = new it(t, {
+	constructor(e, t = null) {
+		R(this, "agent", void 0), R(this, "socket", void 0), R(this, "store", void 0), R(this, "conversations", D(new Map())), R(this, "own", D(null)), R(this, "wanted", D(null)), R(this, "board", D(null)), R(this, "trouble", D("")), R(this, "tab", void 0), R(this, "chosen", D(null)), R(this, "current", m(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), R(this, "order", void 0), R(this, "offered", new tg()), R(this, "offers", this.offered.all), R(this, "workbins", new hh()), R(this, "preview", D(null)), R(this, "newMessage", D(null)), R(this, "pulling", D(new Set())), R(this, "since", Date.now()), R(this, "reading", void 0), R(this, "ends", []), R(this, "only", void 0), R(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new ft("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ft("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new at(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3675,12 +3675,12 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(z(() => this.tab.set("chosen", this.chosen.value)), z(() => this.keepFinished(this.order.value.finished)), z(() => this.read()), z(() => {
-			us.value && ne(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(S(() => this.tab.set("chosen", this.chosen.value)), S(() => this.keepFinished(this.order.value.finished)), S(() => this.read()), S(() => {
+			cs.value && ie(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && k()))), ig(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && O()))), ig(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3688,7 +3688,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return L.now();
+		return ot.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > og;
@@ -3696,12 +3696,12 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		nn(() => {
+		se(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		nn(() => {
+		se(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3713,12 +3713,12 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await dn("POST /v1/sessions/{session}/pull", {
+				await tt("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: fn() }
+					body: { id: lt() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = ot(e);
+				this.trouble.value = st(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3728,7 +3728,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = Q.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = cm.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3750,22 +3750,22 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: fn(),
+			id: lt(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await dn("POST /v1/agents/me/state", { body: n });
+			await tt("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof et && (this.trouble.value = a(e.details));
+			e instanceof gn && (this.trouble.value = a(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), nn(() => {
+		t.delete(e), se(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3775,7 +3775,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && us.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), sg));
+		e && cs.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), sg));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -3784,7 +3784,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = z(() => {
+		let n = S(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
 				n(), r && (this.trouble.value = a(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
@@ -3818,106 +3818,106 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 };
 function lg({ desk: e }) {
-	let t = f(null), n = f(!1), r = f(null), a = f(!1), o = f(!0), { value: s } = e.current, { value: c } = e.preview, l = O(() => ({
-		showCommands: () => t.value = t.value ? null : ff(e, l),
-		showKeys: () => n.value = !0,
+	let t = B(null), r = B(!1), i = B(null), a = B(!1), o = B(!0), { value: s } = e.current, { value: c } = e.preview, l = M(() => ({
+		showCommands: () => t.value = t.value ? null : uf(e, l),
+		showKeys: () => r.value = !0,
 		showPerson: (e) => a.value = e ?? !a.value
-	}), [e]), u = ae((t) => {
+	}), [e]), u = cr((t) => {
 		e.choose(t), o.value = !1;
 	}, [e]);
-	return i(() => {
+	return g(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : co(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), gf(r, e, l) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : oo(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), mf(r, e, l) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), i(() => {
+	}, [e]), g(() => {
 		a.value = !1, o.value = s === null && c === null;
-	}, [s, c]), p(lt, {
+	}, [s, c]), n(ct, {
 		page: "",
 		socket: e.socket,
-		status: p(ch, { desk: e }),
+		status: n(ch, { desk: e }),
 		onKeys: l.showKeys,
 		class: "desk",
 		children: [
-			p("main", {
+			n("main", {
 				class: o.value ? "shows-list" : "",
 				children: [
-					p(nh, {
+					n(nh, {
 						desk: e,
 						onCommands: l.showCommands,
 						onOpen: u
 					}),
-					s ? p("div", {
+					s ? n("div", {
 						class: "panel",
 						"data-phase": s.facts.value.phase,
 						"data-session": s.session,
-						children: [p(rf, {
+						children: [n(tf, {
 							desk: e,
 							one: s,
 							onList: () => o.value = !0,
 							onPerson: () => l.showPerson()
-						}), p(rm, {
+						}), n(tm, {
 							desk: e,
 							one: s,
 							isOpen: a.value,
 							onClose: () => a.value = !1
 						})]
-					}, s.session) : c ? p(lh, {
+					}, s.session) : c ? n(lh, {
 						desk: e,
 						entry: c
-					}, c.session) : p(uh, { desk: e }),
-					p(cp, { desk: e })
+					}, c.session) : n(uh, { desk: e }),
+					n(op, { desk: e })
 				]
 			}),
-			t.value && p(op, {
+			t.value && n(ip, {
 				all: t.value,
 				customer: s?.facts.value.nick ?? "",
 				onContact: (e) => {
-					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : r.value = e;
+					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : i.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && p(pi, {
-				summary: r.value,
+			i.value && n(mi, {
+				summary: i.value,
 				conversation: s && e.isActive(s.session) ? {
 					session: s.session,
-					name: W(s.facts.value.nick)
+					name: K(s.facts.value.nick)
 				} : void 0,
-				actions: p(gr, {
+				actions: n(_r, {
 					recipient: {
-						name: r.value.names[0] ?? "",
-						identifiers: r.value.identifiers
+						name: i.value.names[0] ?? "",
+						identifiers: i.value.identifiers
 					},
 					onOpen: (t) => {
-						r.value = null, e.newMessage.value = t;
+						i.value = null, e.newMessage.value = t;
 					}
 				}),
 				onOpen: ({ session: e }) => window.open(`${rn("history")}?session=${e}`),
-				onClose: () => r.value = null
+				onClose: () => i.value = null
 			}),
-			p(sp, { desk: e }),
-			n.value && p(np, { onClose: () => n.value = !1 })
+			n(ap, { desk: e }),
+			r.value && n(ep, { onClose: () => r.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
 var ug = document.getElementById("page");
-await pe(navigator.languages, hn), ug && h(p(
+await t(navigator.languages, mt), ug && fn(n(
 	// src/desk/Page.tsx
 	function() {
-		let e = S.value?.agent, { value: t } = am, n = O(() => S.value ? new cg(S.value, t) : null, [e, t]);
-		return i(() => {
-			if (!n) return;
-			n.start();
-			let e = t ? void 0 : lc(n);
+		let e = I.value?.agent, { value: t } = rm, r = M(() => I.value ? new cg(I.value, t) : null, [e, t]);
+		return g(() => {
+			if (!r) return;
+			r.start();
+			let e = t ? void 0 : sc(r);
 			return () => {
-				e?.(), n.stop();
+				e?.(), r.stop();
 			};
-		}, [n]), n ? t ? p(om, {
-			desk: n,
+		}, [r]), r ? t ? n(im, {
+			desk: r,
 			session: t
-		}, t) : p(lg, { desk: n }, e) : p(sn, {});
+		}, t) : n(lg, { desk: r }, e) : n(ln, {});
 	},
 	{}
 ), ug);

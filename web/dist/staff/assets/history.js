@@ -1,4 +1,4 @@
-import { $t as e, A as t, At as n, Bn as r, Bt as i, Cn as a, Dn as o, Dt as s, En as c, Et as l, Ft as u, Gt as d, Hn as f, In as p, K as m, Kt as h, Lt as g, Mn as _, Mt as v, Nn as y, Nt as ee, Ot as te, Pt as b, Qt as ne, S as re, Sn as ie, Tn as ae, Ut as x, Vn as S, W as oe, Xt as se, Yt as ce, Zt as C, _n as w, a as le, an as ue, c as de, dn as et, f as T, fn as tt, ft as E, h as nt, i as D, in as rt, j as O, jt as k, ln as it, mn as at, nn as ot, nt as st, o as ct, pn as A, pt as lt, q as ut, r as j, sn as dt, st as M, un as N, ut as en, wn as P, xn as tn } from "./shared.js";
+import { $t as e, An as t, At as n, Dn as r, En as i, F as a, Ft as o, Gn as s, It as c, J as l, Kn as u, Ln as d, Lt as f, Mn as p, Mt as m, On as h, P as g, Pt as ee, Rn as te, Rt as _, S as ne, Sn as v, Vn as re, Vt as y, Wt as b, X as ie, Xt as ae, Yt as x, Z as oe, _n as se, _t as ce, a as le, c as ue, dt as S, en as de, f as C, fn as et, gn as tt, gt as nt, h as rt, hn as w, i as T, in as E, jn as D, jt as O, kn as k, ln as it, mn as at, mt as ot, o as st, ot as ct, qn as lt, qt as A, r as j, rn as ut, sn as dt, tn as M, un as en, vn as N, yn as tn, zt as P } from "./shared.js";
 import { c as F, f as nn, i as rn, t as an, y as on } from "./channels.js";
 import { a as sn, s as cn, t as I } from "./contacts.js";
 import { n as ln, r as un, t as dn } from "./labels.js";
@@ -15,16 +15,16 @@ function ir(e, t, n) {
 function ar({ numerator: e, denominator: t = 1 }, n) {
 	let r = e / t;
 	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
-	if (n === "milliseconds") return A(Math.round(r / 1e3));
+	if (n === "milliseconds") return N(Math.round(r / 1e3));
 	let i = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(P.value, {
+	return new Intl.NumberFormat(k.value, {
 		style: i,
 		maximumFractionDigits: 1
 	}).format(r);
 }
 function or(e, t) {
 	try {
-		return new Intl.DateTimeFormat(P.value, {
+		return new Intl.DateTimeFormat(k.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
 			timeZone: t
@@ -34,7 +34,7 @@ function or(e, t) {
 	}
 }
 // src/history/i18n.ts
-var L = ie({
+var L = r({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -166,20 +166,20 @@ var L = ie({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => tn(() => import("./history-de.js"), [], import.meta.url) }), sr = "system.sample", cr = _(!1), lr = (e) => e.some((e) => e.type === "created" && sr in e.data || e.type === "data" && sr in e.set), ur = [
+}, { de: () => i(() => import("./history-de.js"), [], import.meta.url) }), sr = "system.sample", cr = d(!1), lr = (e) => e.some((e) => e.type === "created" && sr in e.data || e.type === "data" && sr in e.set), R = [
 	"agent",
 	"queue",
 	"service",
 	"channel",
 	"tag",
 	"missed_deadline"
-], R = {
+], z = {
 	conversations: [
 		"q",
 		"from",
 		"to",
 		"contact",
-		...ur,
+		...R,
 		"state",
 		"disposition"
 	],
@@ -199,119 +199,119 @@ var L = ie({
 		"service_level",
 		"unit",
 		"bot",
-		...ur
+		...R
 	]
-}, dr = [
+}, ur = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ei = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
-function V(e) {
-	let t = (t) => t === "tag" ? B(e) : [e[t] ?? ""].filter(Boolean);
-	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
+], B = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", dr = (e) => B(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+function H(e) {
+	let t = (t) => t === "tag" ? V(e) : [e[t] ?? ""].filter(Boolean);
+	return z[B(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var ti = [
+var ei = [
 	"open",
 	"offline",
 	"closed"
-], H = /^\d{4}-\d{2}-\d{2}$/, ni = (e) => H.test(e);
-function ri(e, t = 0) {
-	if (!H.test(e)) return null;
+], U = /^\d{4}-\d{2}-\d{2}$/, ti = (e) => U.test(e);
+function ni(e, t = 0) {
+	if (!U.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ii(e) {
+function ri(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ai(e) {
+function ii(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ii(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
-}
-function U(e, t) {
-	let n = ri(t, +(e === "to"));
-	return n ? ai(n) : "";
+	return `${ri(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
 function W(e, t) {
-	if (H.test(t)) return t;
-	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ii(e === "to" ? new Date(n.getTime() - 1) : n);
+	let n = ni(t, +(e === "to"));
+	return n ? ii(n) : "";
 }
-function oi(e) {
+function G(e, t) {
+	if (U.test(t)) return t;
+	let n = new Date(t);
+	return Number.isNaN(n.getTime()) ? "" : ri(e === "to" ? new Date(n.getTime() - 1) : n);
+}
+function ai(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function si(e) {
-	let t = new URLSearchParams(), n = z(e) !== "figure";
-	for (let r of R[z(e)]) {
+function oi(e) {
+	let t = new URLSearchParams(), n = B(e) !== "figure";
+	for (let r of z[B(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = oi(i);
+				let [e, n] = ai(i);
 				t.set(`contact.${e}`, n);
-			} else n && H.test(i) && (r === "from" || r === "to") ? t.set(r, U(r, i)) : t.set(r, i);
+			} else n && U.test(i) && (r === "from" || r === "to") ? t.set(r, W(r, i)) : t.set(r, i);
 		}
 	}
 	return t;
 }
-function G({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(H.test(t) && t === e);
+function K({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var ci = 1e3, K = () => k.value && !v() ? "contact" : "q";
-function li() {
-	let e = p(null), n = K(), i = D.value[n] ?? "", a = n === "contact" ? "find" : z(D.value) === "items" ? "items" : "text";
-	r(() => {
-		e.current && e.current.value !== i && (e.current.value = i);
-	}, [i]);
-	let o = () => j({
-		[n]: e.current?.value.trim() ?? "",
+var si = 1e3, q = () => o.value && !c() ? "contact" : "q";
+function ci() {
+	let e = re(null), t = q(), r = T.value[t] ?? "", i = t === "contact" ? "find" : B(T.value) === "items" ? "items" : "text";
+	s(() => {
+		e.current && e.current.value !== r && (e.current.value = r);
+	}, [r]);
+	let a = () => j({
+		[t]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return l("form", {
+	return n("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), o();
+			e.preventDefault(), a();
 		},
 		children: [
-			l(lt, {}),
-			l("input", {
+			n(ce, {}),
+			n("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: ci,
-				"aria-label": L(`${a}.label`),
-				placeholder: L(`${a}.hint`),
+				maxLength: si,
+				"aria-label": L(`${i}.label`),
+				placeholder: L(`${i}.hint`),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && i && o();
+					!e.value && r && a();
 				}
 			}),
-			l(t, {
+			n(g, {
 				type: "submit",
 				bare: !0,
 				small: !0,
 				children: L("find.go")
 			}),
-			n === "q" && l(ui, {})
+			t === "q" && n(li, {})
 		]
 	});
 }
-function ui() {
-	return l(T, {
+function li() {
+	return n(C, {
 		label: L("help.title"),
-		icon: st,
+		icon: ct,
 		form: !0,
 		class: "bare",
-		children: l("div", {
+		children: n("div", {
 			class: "search-help",
-			children: [l("dl", { children: [
+			children: [n("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => l("div", { children: [l("dt", { children: l("code", { children: L(`help.${e}Example`) }) }), l("dd", { children: L(`help.${e}`) })] }, e)) }), l("p", {
+			].map((e) => n("div", { children: [n("dt", { children: n("code", { children: L(`help.${e}Example`) }) }), n("dd", { children: L(`help.${e}`) })] }, e)) }), n("p", {
 				class: "soft",
 				children: L("help.more")
 			})]
@@ -319,27 +319,27 @@ function ui() {
 	});
 }
 // src/history/finder/Chips.tsx
-var di = (e, t) => {
-	let n = W(e, t);
+var ui = (e, t) => {
+	let n = G(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(P.value, i).format(r);
-}, ea = (e) => e === "web" ? L("filter.web") : n(e);
-function ta(e, t, n = "") {
+	return new Intl.DateTimeFormat(k.value, i).format(r);
+}, di = (e) => e === "web" ? L("filter.web") : ee(e);
+function ea(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return L(`filter.${e}Is`, { day: n && !ni(t) ? or(t, n) : di(e, t) });
+		case "to": return L(`filter.${e}Is`, { day: n && !ti(t) ? or(t, n) : ui(e, t) });
 		case "agent":
-		case "bot": return s(t);
-		case "queue": return b(t);
-		case "service": return g(t);
-		case "unit": return ue(t);
-		case "channel": return ea(t);
-		case "tag": return i(t);
+		case "bot": return O(t);
+		case "queue": return _(t);
+		case "service": return y(t);
+		case "unit": return en(t);
+		case "channel": return di(t);
+		case "tag": return b(t);
 		case "state": return [
 			"new",
 			"open",
@@ -347,10 +347,10 @@ function ta(e, t, n = "") {
 			"closed"
 		].includes(t) ? L(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = dr.find((e) => e === t);
+			let e = ur.find((e) => e === t);
 			return e ? L(`missed.${e}`) : t;
 		}
-		case "disposition": return u(t);
+		case "disposition": return P(t);
 		case "time": return t === "business" ? L("figure.business") : "";
 		case "metric":
 		case "part":
@@ -361,92 +361,92 @@ function ta(e, t, n = "") {
 		case "zone": return t;
 	}
 }
-function na() {
-	let e = V(D.value).filter(([e]) => e !== K());
-	return l(S, { children: e.map(([e, t]) => {
-		let n = ta(e, t), r = L("filter.away", { filter: `${L(`filter.${e}`)} ${a(n)}` });
-		return l("button", {
+function ta() {
+	let e = H(T.value).filter(([e]) => e !== q());
+	return n(u, { children: e.map(([e, t]) => {
+		let r = ea(e, t), i = L("filter.away", { filter: `${L(`filter.${e}`)} ${h(r)}` });
+		return n("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": r,
-			title: r,
+			"aria-label": i,
+			title: i,
 			onClick: () => j(function(e, t, n) {
-				let r = t === "tag" ? B(e).filter((e) => e !== n) : [];
+				let r = t === "tag" ? V(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(D.value, e, t), { step: !0 }),
-			children: [l("span", {
+			}(T.value, e, t), { step: !0 }),
+			children: [n("span", {
 				dir: "auto",
-				children: n
-			}), l(oe, { size: "small" })]
+				children: r
+			}), n(l, { size: "small" })]
 		}, `${e} ${t}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function ra({ text: e }) {
-	let { contacts: t } = cn(e), n = c(null), r = () => n.value = null;
-	return l(S, { children: [t.length > 0 && l("ul", {
+function na({ text: e }) {
+	let { contacts: t } = cn(e), r = D(null), i = () => r.value = null;
+	return n(u, { children: [t.length > 0 && n("ul", {
 		class: "contact-hits",
 		"aria-label": L("contacts.title"),
-		children: t.map((e) => l("li", { children: l("button", {
+		children: t.map((e) => n("li", { children: n("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => n.value = e,
+			onClick: () => r.value = e,
 			children: [
-				l(M, {}),
-				l("b", {
+				n(S, {}),
+				n("b", {
 					class: "cut",
 					dir: "auto",
 					children: ln(e)
 				}),
-				l("span", {
+				n("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: dn(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), n.value && l(I, {
-		summary: n.value,
+	}), r.value && n(I, {
+		summary: r.value,
 		onOpen: ({ session: e }) => {
-			r(), j({ session: e }, { step: !0 });
+			i(), j({ session: e }, { step: !0 });
 		},
-		onClose: r
+		onClose: i
 	})] });
 }
 // src/history/finder/Figure.tsx
-function ia() {
-	let e = D.value;
-	return l(S, { children: [l("header", {
+function ra() {
+	let e = T.value;
+	return n(u, { children: [n("header", {
 		class: "figure-heading",
-		children: [l("div", {
+		children: [n("div", {
 			class: "grow",
-			children: [l("p", {
+			children: [n("p", {
 				class: "small-text soft",
 				children: L("figure.title")
-			}), l("h2", {
+			}), n("h2", {
 				dir: "auto",
-				children: e.label ?? ue(e.metric ?? "")
+				children: e.label ?? en(e.metric ?? "")
 			})]
-		}), l(t, {
+		}), n(g, {
 			small: !0,
 			onClick: () => j(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
 			children: L("figure.leave")
 		})]
-	}), l("ul", {
+	}), n("ul", {
 		class: "chips",
 		"aria-label": L("figure.filters"),
-		children: V(e).map(([t, n]) => {
-			let r = ta(t, n, e.zone);
-			return r && l("li", {
+		children: H(e).map(([t, r]) => {
+			let i = ea(t, r, e.zone);
+			return i && n("li", {
 				class: "chip",
 				dir: "auto",
-				children: r
-			}, `${t} ${n}`);
+				children: i
+			}, `${t} ${r}`);
 		})
 	})] });
 }
 // src/history/finder/Filters.tsx
-var aa = [
+var ia = [
 	"contact",
 	"queue",
 	"service",
@@ -454,72 +454,72 @@ var aa = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], oa = 8;
-function sa() {
-	return l(T, {
+], aa = 8;
+function oa() {
+	return n(C, {
 		label: L("filter.add"),
-		icon: en,
+		icon: ot,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: l(ca, { held: D.value }, JSON.stringify(D.value))
+		children: n(sa, { held: T.value }, JSON.stringify(T.value))
 	});
 }
-function ca({ held: e }) {
-	let n = c(e.agent ? s(e.agent) : ""), r = c(""), i = (k.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function sa({ held: e }) {
+	let t = D(e.agent ? O(e.agent) : ""), r = D(""), i = (o.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), o = z(e) === "items", u = (t) => {
-		let n = new FormData(t), s = (e) => String(n.get(e) ?? "").trim(), c = s("agent"), l = er(i, c);
-		if (c && i.length && !l) {
-			r.value = L("filter.unknown", { name: a(c) });
+	})), s = B(e) === "items", c = (t) => {
+		let n = new FormData(t), a = (e) => String(n.get(e) ?? "").trim(), o = a("agent"), c = er(i, o);
+		if (o && i.length && !c) {
+			r.value = L("filter.unknown", { name: h(o) });
 			return;
 		}
 		t.closest("[popover]")?.hidePopover();
-		let u = aa.filter((e) => n.has(e)).map((e) => [e, s(e)]);
+		let l = ia.filter((e) => n.has(e)).map((e) => [e, a(e)]);
 		j({
-			...Object.fromEntries(u),
-			from: U("from", s("from")),
-			to: U("to", s("to")),
-			...o ? {} : { agent: l?.value ?? c },
-			tag: [...B(e), s("tag")].filter(Boolean).join(","),
+			...Object.fromEntries(l),
+			from: W("from", a("from")),
+			to: W("to", a("to")),
+			...s ? {} : { agent: c?.value ?? o },
+			tag: [...V(e), a("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return l("form", {
+	return n("form", {
 		"aria-label": L("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), u(e.currentTarget);
+			e.preventDefault(), c(e.currentTarget);
 		},
 		children: [
-			l("div", {
+			n("div", {
 				class: "two",
-				children: [l(O, {
+				children: [n(a, {
 					label: L("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: W("from", e.from ?? "")
-				}), l(O, {
+					defaultValue: G("from", e.from ?? "")
+				}), n(a, {
 					label: L("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: W("to", e.to ?? "")
+					defaultValue: G("to", e.to ?? "")
 				})]
 			}),
-			!o && K() === "q" && l(O, {
+			!s && q() === "q" && n(a, {
 				label: L("filter.contact"),
 				hint: L("find.hint"),
 				name: "contact",
 				defaultValue: e.contact ?? ""
 			}),
-			!o && d.value && l(ua, {
+			!s && x.value && n(la, {
 				agents: i,
-				text: n,
+				text: t,
 				trouble: r
 			}),
-			!o && l(la, { held: e }),
-			l(t, {
+			!s && n(ca, { held: e }),
+			n(g, {
 				type: "submit",
 				primary: !0,
 				children: L("filter.go")
@@ -527,222 +527,222 @@ function ca({ held: e }) {
 		]
 	});
 }
-function la({ held: e }) {
-	let t = k.value, n = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), r = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = B(e), o = a.length < oa ? te().filter((e) => !a.includes(e)) : [], s = L("filter.any");
-	return l("div", {
+function ca({ held: e }) {
+	let t = o.value, r = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = V(e), s = a.length < aa ? m().filter((e) => !a.includes(e)) : [], l = L("filter.any");
+	return n("div", {
 		class: "two",
 		children: [
-			l(q, {
+			n(J, {
 				name: "queue",
 				held: e,
-				any: s,
-				all: t?.queues.map(({ queue: e }) => [e, b(e)])
+				any: l,
+				all: t?.queues.map(({ queue: e }) => [e, _(e)])
 			}),
-			l(q, {
+			n(J, {
 				name: "service",
 				held: e,
-				any: s,
-				all: t?.services.map(({ service: e }) => [e, g(e)])
+				any: l,
+				all: t?.services.map(({ service: e }) => [e, y(e)])
 			}),
-			l(q, {
+			n(J, {
 				name: "state",
 				held: e,
-				any: s,
-				all: ti.map((e) => [e, L(`state.${e}`)])
+				any: l,
+				all: ei.map((e) => [e, L(`state.${e}`)])
 			}),
-			l(q, {
+			n(J, {
 				name: "disposition",
 				held: e,
-				any: s,
-				all: n.length ? n.map((e) => [e, u(e)]) : void 0
+				any: l,
+				all: r.length ? r.map((e) => [e, P(e)]) : void 0
 			}),
-			v() && l(S, { children: [l(q, {
+			c() && n(u, { children: [n(J, {
 				name: "channel",
 				held: e,
-				any: s,
-				all: r.map((e) => [e, ea(e)])
-			}), l(q, {
+				any: l,
+				all: i.map((e) => [e, di(e)])
+			}), n(J, {
 				name: "missed_deadline",
 				held: e,
-				any: s,
-				all: dr.map((e) => [e, L(`deadline.${e}`)])
+				any: l,
+				all: ur.map((e) => [e, L(`deadline.${e}`)])
 			})] }),
-			o.length > 0 && l(q, {
+			s.length > 0 && n(J, {
 				name: "tag",
 				held: {},
-				any: s,
-				all: o.map((e) => [e, i(e)])
+				any: l,
+				all: s.map((e) => [e, b(e)])
 			})
 		]
 	});
 }
-function ua({ agents: e, text: t, trouble: n }) {
-	return l(nr, {
+function la({ agents: e, text: t, trouble: r }) {
+	return n(nr, {
 		name: "agent",
 		label: L("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
-			t.value = e, n.value = "";
+			t.value = e, r.value = "";
 		},
-		trouble: n.value
+		trouble: r.value
 	});
 }
-function q({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = L(`filter.${e}`);
-	if (!r) return l(O, {
-		label: a,
+function J({ name: e, held: t, any: r, all: i }) {
+	let o = t[e] ?? "", s = L(`filter.${e}`);
+	if (!i) return n(a, {
+		label: s,
 		name: e,
-		defaultValue: i
+		defaultValue: o
 	});
-	let o = r.map(([e = "", t = e]) => ({
+	let c = i.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return i && !o.some((e) => e.value === i) && o.push({
-		value: i,
-		label: i
-	}), l(O, {
-		label: a,
+	return o && !c.some((e) => e.value === o) && c.push({
+		value: o,
+		label: o
+	}), n(a, {
+		label: s,
 		name: e,
-		choices: o,
-		emptyLabel: n,
-		value: i
-	}, o.length);
+		choices: c,
+		emptyLabel: r,
+		value: o
+	}, c.length);
 }
 // src/history/opening.ts
-var da = 20, eo = 5, to = 3, no = 200;
-function ro(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = rn(e).events.find((e) => nt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && nt(n)) ?? "").slice(0, no);
+var ua = 20, da = 5, eo = 3, to = 200;
+function no(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = rn(e).events.find((e) => rt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && rt(n)) ?? "").slice(0, to);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
 		isSample: lr(e)
 	};
 }
-async function io(e, t) {
+async function ro(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < eo && t(); r += 1) {
-		let t = await x("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < da && t(); r += 1) {
+		let t = await A("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: da,
+				limit: ua,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || ro(n).text) break;
+		if (n.push(...t.events), !t.more || no(n).text) break;
 		i = t.next;
 	}
-	return ro(n);
+	return no(n);
 }
-var J = [];
+var Y = [];
 // src/history/finder/ResultLink.tsx
-function ao({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let a = D.value[e], o = tt(r, Date.now()) < 2, s = ei(D.value);
-	return l("li", { children: l("a", {
+function io({ parameter: e, id: t, title: r, at: i, children: a }) {
+	let o = T.value[e], s = se(i, Date.now()) < 2, c = dr(T.value);
+	return n("li", { children: n("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...D.value,
+			...T.value,
 			[e]: t
 		})}`,
-		"aria-current": a === t ? "true" : void 0,
+		"aria-current": o === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), j({ [e]: t }, { step: !a }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), j({ [e]: t }, { step: !o }));
 		},
 		children: [
-			l("b", {
+			n("b", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: r
 			}),
-			l("time", {
-				dateTime: r,
-				title: s || at(r),
-				children: s ? or(r, s) : o ? `${N(r)}, ${w(r)}` : N(r)
+			n("time", {
+				dateTime: i,
+				title: c || tn(i),
+				children: c ? or(i, c) : s ? `${w(i)}, ${v(i)}` : w(i)
 			}),
-			i
+			a
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function oo({ snippets: e }) {
-	return l(S, { children: e.map(({ parts: e }, t) => l("span", {
+function ao({ snippets: e }) {
+	return n(u, { children: e.map(({ parts: e }, t) => n("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, n) => t ? l("mark", { children: e }, n) : e)
+		children: e.map(({ text: e, match: t }, r) => t ? n("mark", { children: e }, r) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var Y = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", so = [
+var oo = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", so = [
 	"new",
 	"open",
 	"offline"
 ];
 function co({ head: e, contribution: t }) {
-	let { session: n, service: i, queue: a, agents: o, disposition: d, started: f, messages: p, state: m } = e, h = c(null);
-	r(() => {
+	let { session: r, service: i, queue: a, agents: o, disposition: c, started: l, messages: u, state: d } = e, f = D(null);
+	s(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < to ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => ne(() => io(e, t))).catch(() => null);
-			return J.push(n), n;
-		}(n, () => e).then((t) => {
-			e && t && (h.value = t, t.isSample && (cr.value = !0));
+			let n = (Y.length < eo ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => ut(() => ro(e, t))).catch(() => null);
+			return Y.push(n), n;
+		}(r, () => e).then((t) => {
+			e && t && (f.value = t, t.isSample && (cr.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
-		n,
-		p,
+		r,
+		u,
 		F.value
 	]);
-	let _ = a ? b(a) : g(i), v = d && u(d) || (so.includes(m) ? L(`state.${m}`) : ""), y = Y(e, h.value?.nick) || L("finds.customer");
-	return l(ao, {
+	let p = a ? _(a) : y(i), m = c && P(c) || (so.includes(d) ? L(`state.${d}`) : ""), h = oo(e, f.value?.nick) || L("finds.customer");
+	return n(io, {
 		parameter: "session",
-		id: n,
-		title: y,
-		at: f,
+		id: r,
+		title: h,
+		at: l,
 		children: [
-			e.snippets?.length ? l(oo, { snippets: e.snippets }) : l("span", {
+			e.snippets?.length ? n(ao, { snippets: e.snippets }) : n("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: h.value?.text
+				children: f.value?.text
 			}),
-			l("span", {
+			n("span", {
 				class: "cut",
 				children: [
-					l(on, { channel: e.channel }),
+					n(on, { channel: e.channel }),
 					" ",
-					[_, o.map(s).join(", ")].filter(Boolean).join(", ")
+					[p, o.map(O).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			l("span", {
+			n("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? l("b", { children: t }) : v || L("finds.messages", { count: p })
+				children: t ? n("b", { children: t }) : m || L("finds.messages", { count: u })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function lo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return l(ao, {
+function lo({ found: { item: e, at: t, contact_name: r, snippets: i } }) {
+	return n(io, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? l(oo, { snippets: r }) : l("span", {
+			i.length > 0 ? n(ao, { snippets: i }) : n("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			l("span", {
+			n("span", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: r
 			}),
-			l("span", {
+			n("span", {
 				class: "end",
 				children: un(e.kind)
 			})
@@ -750,17 +750,17 @@ function lo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
 	});
 }
 // src/history/save.ts
-var uo = 500, es = 1e6, X = _(null);
+var uo = 500, es = 1e6, X = d(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${h.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ot), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${ae.peek()?.token ?? ""}` }, r = await fetch(new URL(e, dt), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new C(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new C(r?.status ?? 0);
-		await rt(250 * 2 ** t);
+		if (r && r.status < 500 && r.status !== 429) throw new M(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new M(r?.status ?? 0);
+		await it(250 * 2 ** t);
 	}
 }
-var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof C && !t.retryable ? Z(e) : Promise.reject(t));
+var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof M && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -771,7 +771,7 @@ function Q(e, t, n) {
 var ns = (e) => e.slice(e.indexOf("\n") + 1), rs = (e) => e.split("\n").length - 1;
 async function is(e, t) {
 	X.value = { rows: 0 };
-	let n = si(e);
+	let n = oi(e);
 	n.set("limit", String(uo)), n.set("format", t);
 	let r = [];
 	try {
@@ -803,47 +803,47 @@ async function as(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function os() {
-	let e = c(!1), n = (t) => {
-		e.value = !1, is(D.value, t).catch(() => e.value = !0);
+	let e = D(!1), t = (t) => {
+		e.value = !1, is(T.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? l("span", {
+	return X.value ? n("span", {
 		class: "row",
 		role: "status",
-		children: [L("save.goes", { count: X.value.rows }), l(t, {
+		children: [L("save.goes", { count: X.value.rows }), n(g, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
 			children: L("save.stop")
 		})]
-	}) : l(S, { children: [e.value && l("span", {
+	}) : n(u, { children: [e.value && n("span", {
 		role: "alert",
 		children: L("save.failed")
-	}), l(T, {
+	}), n(C, {
 		label: L("save.title"),
-		icon: ut,
+		icon: oe,
 		worded: !0,
-		children: [l(t, {
+		children: [n(g, {
 			bare: !0,
-			onClick: () => n("csv"),
+			onClick: () => t("csv"),
 			children: L("save.csv")
-		}), l(t, {
+		}), n(g, {
 			bare: !0,
-			onClick: () => n("json"),
+			onClick: () => t("json"),
 			children: L("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
 function ss() {
-	return l("fieldset", {
+	return n("fieldset", {
 		class: "switch views",
-		children: [l("legend", {
+		children: [n("legend", {
 			class: "unseen",
 			children: L("view.title")
-		}), ["conversations", "items"].map((e) => l("label", { children: [l("input", {
+		}), ["conversations", "items"].map((e) => n("label", { children: [n("input", {
 			type: "radio",
 			name: "view",
-			checked: z(D.value) === e,
+			checked: B(T.value) === e,
 			onChange: () => j({
 				tab: e === "items" ? e : "",
 				session: "",
@@ -854,62 +854,62 @@ function ss() {
 }
 // src/history/finder/Finder.tsx
 function cs({ finds: e }) {
-	let t = !G(D.value), n = t ? e.results.value : [], r = z(D.value), i = function(e) {
-		let t = re(async () => e ? x("GET /v1/statistics/metrics", {}) : null, e).data.value;
+	let t = !K(T.value), r = t ? e.results.value : [], i = B(T.value), a = function(e) {
+		let t = ne(async () => e ? A("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(D.value.metric ?? "");
-	return l("section", {
+	}(T.value.metric ?? "");
+	return n("section", {
 		class: "finder",
 		"aria-label": L("finds.title"),
 		children: [
-			l(r === "figure" ? ia : ls, {}),
-			l("div", {
+			n(i === "figure" ? ra : ls, {}),
+			n("div", {
 				class: "count-line",
 				children: [
-					l("span", {
+					n("span", {
 						role: "status",
 						children: t && us(e)
 					}),
-					cr.value && l("span", {
+					cr.value && n("span", {
 						class: "chip sample",
 						children: L("sample")
 					}),
-					n.length > 0 && r === "conversations" && l(os, {})
+					r.length > 0 && i === "conversations" && n(os, {})
 				]
 			}),
-			l("div", {
+			n("div", {
 				role: "status",
-				children: [e.completeFrom.value && l("p", {
+				children: [e.completeFrom.value && n("p", {
 					class: "notice",
-					children: L("finds.incomplete", { time: et(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && l("p", {
+					children: L("finds.incomplete", { time: tt(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && n("p", {
 					class: "notice",
 					children: L("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			l("div", {
+			n("div", {
 				class: "roll-list",
 				children: [
-					l(ds, { finds: e }),
-					l("ul", { children: n.map((e) => "head" in e ? l(co, {
+					n(ds, { finds: e }),
+					n("ul", { children: r.map((e) => "head" in e ? n(co, {
 						head: e.head,
-						contribution: e.share && ar(e.share, i)
-					}, e.id) : l(lo, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && l(ec, { finds: e })
+						contribution: e.share && ar(e.share, a)
+					}, e.id) : n(lo, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && n(ec, { finds: e })
 				]
 			})
 		]
 	});
 }
 function ls() {
-	let { q: e, contact: t } = D.value, n = z(D.value) === "items";
-	return l(S, { children: [
-		l(li, {}),
-		(n || v() && d.value) && l(ss, {}),
-		v() && !n && l(ra, { text: t ?? e ?? "" }),
-		l("div", {
+	let { q: e, contact: t } = T.value, r = B(T.value) === "items";
+	return n(u, { children: [
+		n(ci, {}),
+		(r || c() && x.value) && n(ss, {}),
+		c() && !r && n(na, { text: t ?? e ?? "" }),
+		n("div", {
 			class: "chips",
-			children: [l(na, {}), l(sa, {})]
+			children: [n(ta, {}), n(oa, {})]
 		})
 	] });
 }
@@ -918,69 +918,69 @@ function us({ state: e, results: t, total: n, isSlow: r }) {
 	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? L("finds.some", { count: i }) : L(z(D.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? L("finds.some", { count: i }) : L(B(T.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
 function ds({ finds: e }) {
-	let n = z(D.value), r = V(D.value).length > 0, i = r && n !== "figure" && l(t, {
-		onClick: () => j(Object.fromEntries(R[n].map((e) => [e, ""])), { step: !0 }),
+	let t = B(T.value), r = H(T.value).length > 0, i = r && t !== "figure" && n(g, {
+		onClick: () => j(Object.fromEntries(z[t].map((e) => [e, ""])), { step: !0 }),
 		children: L("filter.allAway")
 	});
-	if (G(D.value)) return l($, {
+	if (K(T.value)) return n($, {
 		title: L("finds.backwards"),
 		how: L("finds.backwardsHow"),
 		more: i
 	});
 	if (e.state.value === "refused") {
-		let { detail: n = "", title: r = "", code: o, field: s } = e.refusal.value ?? {};
-		if (o === "search_unavailable") {
-			let n = l(t, {
+		let { detail: t = "", title: r = "", code: a, field: o } = e.refusal.value ?? {};
+		if (a === "search_unavailable") {
+			let t = n(g, {
 				onClick: () => void e.reload(),
 				children: L("sheet.again")
 			});
-			return l($, {
+			return n($, {
 				title: L("finds.unavailable"),
 				how: L("finds.unavailableHow"),
-				more: n
+				more: t
 			});
 		}
-		let c = L("finds.refusedHow", { detail: a((n || r).replace(/\.$/, "")) }), u = o === "malformed_query" && s === "q" ? L("finds.badText") : c;
-		return l($, {
+		let s = L("finds.refusedHow", { detail: h((t || r).replace(/\.$/, "")) }), c = a === "malformed_query" && o === "q" ? L("finds.badText") : s;
+		return n($, {
 			title: L("finds.refused"),
-			how: u,
+			how: c,
 			more: i
 		});
 	}
 	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let o = r ? "none" : "empty", s = n === "items" ? "items" : "finds", c = n === "figure" ? "figure.noneHow" : D.value.q ? "text.noneHow" : `${s}.${o}How`;
-	return l($, {
-		title: L(`${s}.${o}`),
-		how: L(c),
+	let a = r ? "none" : "empty", o = t === "items" ? "items" : "finds", s = t === "figure" ? "figure.noneHow" : T.value.q ? "text.noneHow" : `${o}.${a}How`;
+	return n($, {
+		title: L(`${o}.${a}`),
+		how: L(s),
 		more: i
 	});
 }
-function $({ title: e, how: t, more: n }) {
-	return l("div", {
+function $({ title: e, how: t, more: r }) {
+	return n("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			l("p", { children: l("b", { children: e }) }),
-			l("p", { children: t }),
-			n
+			n("p", { children: n("b", { children: e }) }),
+			n("p", { children: t }),
+			r
 		]
 	});
 }
 function ec({ finds: e }) {
-	let n = p(null);
-	return r(() => {
-		if (!n.current) return;
-		let t = new IntersectionObserver(([t]) => {
+	let t = re(null);
+	return s(() => {
+		if (!t.current) return;
+		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
-		return t.observe(n.current), () => t.disconnect();
-	}, []), l("div", {
-		ref: n,
+		return n.observe(t.current), () => n.disconnect();
+	}, []), n("div", {
+		ref: t,
 		class: "more",
-		children: l(t, {
+		children: n(g, {
 			bare: !0,
 			onClick: () => void e.more(),
 			children: L("finds.more")
@@ -999,7 +999,7 @@ async function rc(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await x("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await A("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -1009,7 +1009,7 @@ async function rc(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await x("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await A("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -1024,7 +1024,7 @@ async function rc(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await x("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await A("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1049,10 +1049,10 @@ function ic(e, t, n) {
 }
 var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = class {
 	constructor() {
-		e(this, "results", _([])), e(this, "state", _("asks")), e(this, "refusal", _(null)), e(this, "total", _(null)), e(this, "completeFrom", _("")), e(this, "unlisted", _(0)), e(this, "isSlow", _(!1)), e(this, "view", "conversations"), e(this, "asked", ""), e(this, "cursor", null), e(this, "turn", 0);
+		E(this, "results", d([])), E(this, "state", d("asks")), E(this, "refusal", d(null)), E(this, "total", d(null)), E(this, "completeFrom", d("")), E(this, "unlisted", d(0)), E(this, "isSlow", d(!1)), E(this, "view", "conversations"), E(this, "asked", ""), E(this, "cursor", null), E(this, "turn", 0);
 	}
 	async search(e) {
-		let [t, n] = [z(e), si(e).toString()];
+		let [t, n] = [B(e), oi(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1063,20 +1063,20 @@ var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = clas
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
+		let { turn: t, cursor: n, view: r } = this, i = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await ne(() => rc(n, r, t), (t) => {
-				if (e !== this.turn || t.code === "search_unavailable") throw t;
+			let e = await ut(() => rc(r, i, n), (e) => {
+				if (t !== this.turn || e.code === "search_unavailable") throw e;
 				this.isSlow.value = !0;
 			});
-			if (e !== this.turn) return;
-			this.results.value = ic(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (t) {
-			if (!(t instanceof C) || e !== this.turn) return;
-			t.status === 401 && ce(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			if (t !== this.turn) return;
+			this.results.value = ic(n ? this.results.peek() : [], e.results, i.get("metric") ?? ""), n || (this.total.value = e.total ?? null), this.unlisted.value = (n ? this.unlisted.peek() : 0) + (e.erased ?? 0) + (e.hidden ?? 0), this.completeFrom.value = e.complete_from ?? "", this.cursor = e.cursor, this.state.value = e.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (n) {
+			if (!(n instanceof M) || t !== this.turn) return;
+			n.status === 401 && e(n.code), this.refusal.value = n.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
-			e === this.turn && (this.isSlow.value = !1);
+			t === this.turn && (this.isSlow.value = !1);
 		}
 	}
 }, sc = "search-match", cc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, lc = /[\p{L}\p{M}]/u, uc = /\p{N}/u, dc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
@@ -1105,7 +1105,7 @@ function nl(e, t) {
 	return n;
 }
 function rl(e, t) {
-	r(() => {
+	s(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
@@ -1125,60 +1125,60 @@ function rl(e, t) {
 }
 // src/history/sheet/ItemSheet.tsx
 function il({ found: e }) {
-	return l("section", {
+	return n("section", {
 		class: "sheet",
 		"aria-label": L("items.sheet"),
-		children: e ? l(al, { found: e }, e.item.item_id) : l("div", {
+		children: e ? n(al, { found: e }, e.item.item_id) : n("div", {
 			class: "empty",
 			role: "status",
-			children: l("p", { children: L("items.choose") })
+			children: n("p", { children: L("items.choose") })
 		})
 	});
 }
-function al({ found: { item: e, at: n, contact_id: r, contact_name: i, snippets: a } }) {
-	let o = c(!1), s = () => o.value = !1;
-	return rl(".item-text", a.flatMap(dc)), l(S, { children: [
-		l("header", { children: [
-			l(t, {
+function al({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets: a } }) {
+	let o = D(!1), s = () => o.value = !1;
+	return rl(".item-text", a.flatMap(dc)), n(u, { children: [
+		n("header", { children: [
+			n(g, {
 				bare: !0,
 				small: !0,
 				class: "back",
 				iconLabel: L("sheet.back"),
 				onClick: () => j({ item: "" }),
-				children: l(E, { class: "back-arrow" })
+				children: n(nt, { class: "back-arrow" })
 			}),
-			l("h2", {
+			n("h2", {
 				class: "cut",
 				dir: "auto",
 				children: i || L("finds.customer")
 			}),
-			l("span", {
+			n("span", {
 				class: "soft cut grow",
 				children: [
 					un(e.kind),
-					N(n),
-					w(n)
+					w(t),
+					v(t)
 				].join(", ")
 			}),
-			l(t, {
+			n(g, {
 				bare: !0,
-				icon: M,
+				icon: S,
 				onClick: () => o.value = !0,
 				children: L("contacts.open")
 			})
 		] }),
-		l("article", {
+		n("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [l("h3", {
+			children: [n("h3", {
 				dir: "auto",
 				children: e.title
-			}), l("p", {
+			}), n("p", {
 				dir: "auto",
-				children: l(tr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: n(tr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		o.value && l(I, {
+		o.value && n(I, {
 			summary: {
 				contact_id: r,
 				names: i ? [i] : [],
@@ -1196,22 +1196,22 @@ function al({ found: { item: e, at: n, contact_id: r, contact_name: i, snippets:
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function ol({ head: e, name: n }) {
-	let r = c(!1), i = () => r.value = !1;
-	return l(S, { children: [l(t, {
+function ol({ head: e, name: t }) {
+	let r = D(!1), i = () => r.value = !1;
+	return n(u, { children: [n(g, {
 		bare: !0,
-		icon: M,
+		icon: S,
 		onClick: () => r.value = !0,
 		children: L("contacts.open")
-	}), r.value && l(I, {
+	}), r.value && n(I, {
 		summary: {
 			contact_id: e.contact_id,
-			names: [n],
+			names: [t],
 			identifiers: []
 		},
-		actions: l(nn, {
+		actions: n(nn, {
 			session: e.session,
-			name: n,
+			name: t,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
@@ -1227,52 +1227,52 @@ var sl = [
 	"notice"
 ];
 function cl(e, t) {
-	let { session: n } = e, { seqs: i = [], words: a = [] } = re(async () => t ? x("GET /v1/records/{session}/matches", {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = ne(async () => t ? A("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, o = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), s = i.filter((e) => o.has(e)), l = c(0), u = s[l.value];
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), c = D(0), l = o[c.value];
 	rl([
 		"header h2",
 		".figures dd",
-		...s.map((e) => `[data-seq="${e}"]`)
-	].join(), a), r(() => {
-		l.value = 0;
-	}, [t]), r(() => {
-		let e = document.querySelector(`.sheet [data-seq="${u}"]`);
+		...o.map((e) => `[data-seq="${e}"]`)
+	].join(), i), s(() => {
+		c.value = 0;
+	}, [t]), s(() => {
+		let e = document.querySelector(`.sheet [data-seq="${l}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
-	}, [u]);
-	let d = (e) => l.value = (l.value + e + s.length) % s.length, [f = 1e400] = s, p = 2 * e.events.value.filter((e) => e.seq >= f).length;
+	}, [l]);
+	let u = (e) => c.value = (c.value + e + o.length) % o.length, [d = 1e400] = o, f = 2 * e.events.value.filter((e) => e.seq >= d).length;
 	return {
-		count: s.length,
-		index: l.value,
-		rows: p,
-		move: d
+		count: o.length,
+		index: c.value,
+		rows: f,
+		move: u
 	};
 }
-function ll({ steps: { count: e, index: n, move: r } }) {
-	return e === 0 ? null : l("div", {
+function ll({ steps: { count: e, index: t, move: r } }) {
+	return e === 0 ? null : n("div", {
 		class: "match-steps",
 		children: [
-			l("span", {
+			n("span", {
 				role: "status",
 				children: L("match.position", {
-					index: n + 1,
+					index: t + 1,
 					count: e
 				})
 			}),
-			l(t, {
+			n(g, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: m,
+				icon: ie,
 				iconLabel: L("match.previous"),
 				disabled: e < 2,
 				onClick: () => r(-1)
 			}),
-			l(t, {
+			n(g, {
 				bare: !0,
 				small: !0,
-				icon: m,
+				icon: ie,
 				iconLabel: L("match.next"),
 				disabled: e < 2,
 				onClick: () => r(1)
@@ -1306,167 +1306,167 @@ function dl(e) {
 }
 // src/history/sheet/Sheet.tsx
 function eu({ session: e }) {
-	let n = c(null), i = c(null), a = c(0);
-	r(() => {
-		let t = e !== "";
-		return i.value = null, n.peek()?.head.session !== e && (n.value = null), t && Promise.all([x("GET /v1/records/{session}", { path: { session: e } }), rr(e)]).then(([e, r]) => {
-			t && (n.value = {
+	let t = D(null), r = D(null), i = D(0);
+	s(() => {
+		let n = e !== "";
+		return r.value = null, t.peek()?.head.session !== e && (t.value = null), n && Promise.all([A("GET /v1/records/{session}", { path: { session: e } }), rr(e)]).then(([e, r]) => {
+			n && (t.value = {
 				head: e,
 				model: r,
 				at: Date.now()
 			});
 		}, (e) => {
-			let r = !(e instanceof C) || e.retryable;
-			t && (i.value = r ? "silent" : e.code === "session_erased" ? "erased" : "gone", r || (n.value = null));
+			let i = !(e instanceof M) || e.retryable;
+			n && (r.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (t.value = null));
 		}), () => {
-			t = !1;
+			n = !1;
 		};
-	}, [e, a.value]);
-	let o = () => a.value += 1, { value: s } = n;
-	return l("section", {
+	}, [e, i.value]);
+	let a = () => i.value += 1, { value: o } = t;
+	return n("section", {
 		class: "sheet",
 		"aria-label": L("sheet.title"),
-		children: s ? l(tu, {
-			read: s,
-			onAgain: o
-		}, s.at) : l("div", {
+		children: o ? n(tu, {
+			read: o,
+			onAgain: a
+		}, o.at) : n("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && l(t, {
+				e && n(g, {
 					bare: !0,
 					class: "back",
 					onClick: () => j({ session: "" }),
 					children: L("sheet.back")
 				}),
-				l("p", { children: L(i.value ? `sheet.${i.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				i.value === "silent" && l(t, {
-					onClick: o,
+				n("p", { children: L(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				r.value === "silent" && n(g, {
+					onClick: a,
 					children: L("sheet.again")
 				})
 			]
 		})
 	});
 }
-function tu({ read: { head: e, model: n, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: c, state: u } = e, f = dl(n.events.value), p = Y(e, f.nick) || L("finds.customer"), m = cl(n, D.value.q ?? ""), h = s ? b(s) : g(c);
-	return l(S, { children: [
-		l("header", { children: [
-			l(t, {
+function tu({ read: { head: e, model: t, at: r }, onAgain: i }) {
+	let { session: a, started: o, queue: s, service: l, state: d } = e, f = dl(t.events.value), p = oo(e, f.nick) || L("finds.customer"), m = cl(t, T.value.q ?? ""), h = s ? _(s) : y(l);
+	return n(u, { children: [
+		n("header", { children: [
+			n(g, {
 				bare: !0,
 				small: !0,
 				class: "back",
 				iconLabel: L("sheet.back"),
 				onClick: () => j({ session: "" }),
-				children: l(E, { class: "back-arrow" })
+				children: n(nt, { class: "back-arrow" })
 			}),
-			l("h2", {
+			n("h2", {
 				class: "cut",
 				dir: "auto",
 				children: p
 			}),
-			l(on, { channel: e.channel }),
-			l("span", {
+			n(on, { channel: e.channel }),
+			n("span", {
 				class: "soft cut grow",
 				children: [
 					h,
-					N(o),
-					w(o)
+					w(o),
+					v(o)
 				].join(", ")
 			}),
-			lr(n.events.value) && l("span", {
+			lr(t.events.value) && n("span", {
 				class: "chip sample",
 				children: L("sample")
 			}),
-			v() && d.value && l(ol, {
+			c() && x.value && n(ol, {
 				head: e,
 				name: p
 			}),
-			l(sn, { of: { session: a } }),
-			l(T, {
+			n(sn, { of: { session: a } }),
+			n(C, {
 				label: L("save.title"),
-				icon: ut,
+				icon: oe,
 				worded: !0,
-				children: ["json", "xml"].map((e) => l(t, {
+				children: ["json", "xml"].map((e) => n(g, {
 					bare: !0,
 					onClick: () => void as(a, e).catch(i),
 					children: L("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		l(nu, {
+		n(nu, {
 			head: e,
 			all: f
 		}),
-		u !== "closed" && l("p", {
+		d !== "closed" && n("p", {
 			class: "notice",
-			children: [l("span", {
+			children: [n("span", {
 				class: "grow",
-				children: L("sheet.open", { time: it(r) })
-			}), l(t, {
+				children: L("sheet.open", { time: at(r) })
+			}), n(g, {
 				small: !0,
 				onClick: i,
 				children: L("sheet.reread")
 			})]
 		}),
-		l(ll, { steps: m }),
-		l(an, {
-			model: n,
+		n(ll, { steps: m }),
+		n(an, {
+			model: t,
 			pinned: m.rows
 		})
 	] });
 }
 function nu({ head: e, all: t }) {
-	let n = (e) => e.map((e) => a(s(e))).join(", "), r = t.coaches.length ? L("sum.coached", {
-		agents: n(t.agents),
-		coaches: n(t.coaches)
-	}) : n(t.agents), o = Object.entries(e.contact).filter(([e]) => e !== "name"), c = [
-		["sum.waited", t.waited === null ? "" : A(t.waited)],
-		["sum.talked", t.talked === null ? "" : A(t.talked)],
-		["sum.result", u(e.disposition ?? t.result)],
-		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(i).join(", ")],
-		["sum.person", o.map(([, e]) => a(e)).join(", ")]
+	let r = (e) => e.map((e) => h(O(e))).join(", "), i = t.coaches.length ? L("sum.coached", {
+		agents: r(t.agents),
+		coaches: r(t.coaches)
+	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
+		["sum.waited", t.waited === null ? "" : N(t.waited)],
+		["sum.talked", t.talked === null ? "" : N(t.talked)],
+		["sum.result", P(e.disposition ?? t.result)],
+		["sum.by", i],
+		["sum.tags", (e.tags ?? []).map(b).join(", ")],
+		["sum.person", a.map(([, e]) => h(e)).join(", ")]
 	];
-	return c.every(([, e]) => !e) ? null : l("dl", {
+	return o.every(([, e]) => !e) ? null : n("dl", {
 		class: "figures",
-		children: c.filter(([, e]) => e).map(([e, t]) => l("div", { children: [l("dt", { children: L(e) }), l("dd", {
+		children: o.filter(([, e]) => e).map(([e, t]) => n("div", { children: [n("dt", { children: L(e) }), n("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
 function ru({ who: e }) {
-	let t = y(() => new le(e, {
-		store: new se("sessionStorage", "holdfast.history."),
+	let t = te(() => new le(e, {
+		store: new de("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void ee()
-	}), []), n = y(() => new oc(), []);
-	r(() => (t.start(), () => t.stop()), []), o(() => {
-		G(D.value) || n.search(D.value);
-	}), r(() => {
-		F.peek() && D.peek().q && n.reload();
+		onConnect: () => void f()
+	}), []), r = te(() => new oc(), []);
+	s(() => (t.start(), () => t.stop()), []), p(() => {
+		K(T.value) || r.search(T.value);
+	}), s(() => {
+		F.peek() && T.peek().q && r.reload();
 	}, [F.value]);
-	let i = z(D.value) === "items", a = i ? "" : D.value.session ?? "", s = n.results.value.find(({ id: e }) => e === D.value.item), c = s && "found" in s ? s.found : void 0;
-	return l(de, {
+	let i = B(T.value) === "items", a = i ? "" : T.value.session ?? "", o = r.results.value.find(({ id: e }) => e === T.value.item), c = o && "found" in o ? o.found : void 0;
+	return n(ue, {
 		page: "history",
 		socket: t,
-		status: l("span", { children: iu() }),
-		children: l("main", {
+		status: n("span", { children: iu() }),
+		children: n("main", {
 			class: `past ${a || c ? "reads" : ""}`,
 			children: [
-				l("h1", {
+				n("h1", {
 					class: "unseen",
 					children: L("title")
 				}),
-				l(cs, { finds: n }),
-				i ? l(il, { found: c }) : l(eu, { session: a })
+				n(cs, { finds: r }),
+				i ? n(il, { found: c }) : n(eu, { session: a })
 			]
 		})
 	});
 }
 function iu() {
-	let e = new Intl.DateTimeFormat(P.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ei(D.value);
+	let e = new Intl.DateTimeFormat(k.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = dr(T.value);
 	return i && i !== n ? L("status.zones", {
 		list: i,
 		zone: r
@@ -1474,11 +1474,11 @@ function iu() {
 }
 // src/history/main.tsx
 var au = document.getElementById("page");
-await ae(navigator.languages, dt), au && f(l(
+await t(navigator.languages, et), au && lt(n(
 	// src/history/History.tsx
 	function() {
-		let e = h.value;
-		return e ? l(ru, { who: e }, e.agent) : l(ct, {});
+		let e = ae.value;
+		return e ? n(ru, { who: e }, e.agent) : n(st, {});
 	},
 	{}
 ), au);

@@ -1,259 +1,118 @@
-import { A as e, Bn as t, C as n, Cn as r, En as i, Et as a, In as o, Kt as s, Nn as c, S as l, Sn as u, Ut as d, Vn as f, Zt as p, i as m, j as h, l as g, nn as _, q as v, r as y, rn as b, wn as x, x as S, xn as ee } from "./shared.js";
-import { n as C, r as w, t as te } from "./Sheet.js";
-import { D as T, E } from "./talk.js";
-import { n as D, t as O } from "./labels.js";
-// src/admin/privacy/i18n.ts
-var k = u({
-	loading: "Loading…",
-	status: "Status",
-	subject: "Applies to",
-	reference: "Case reference",
-	"reference.hint": "stored permanently; no personal data",
-	"tab.label": "Topic",
-	"tab.erasure": "Erasure",
-	"tab.export": "Access export",
-	"tab.holds": "Legal holds",
-	"tab.retention": "Retention",
-	"kind.contact": "Contact",
-	"kind.session": "Conversation",
-	"kind.service": "Service",
-	"find.kind": "Type",
-	"find.contact": "Name, email, phone, customer number or contact ID",
-	"find.session": "Conversation ID",
-	"find.service": "Service name, as in the configuration",
-	"find.search": "Search",
-	"find.select": "Select",
-	"find.change": "Change",
-	"find.count": {
-		one: "{count} contact found",
-		other: "{count} contacts found"
-	},
-	"find.notAnId": "A conversation ID has 36 characters. It is in the address of the history page.",
-	"preview.title": "Conversations",
-	"preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
-	"preview.none": "There are no conversations.",
-	"preview.merged": "This covers {count} merged contacts.",
-	"preview.include": "Include",
-	"preview.includeOne": "Include the conversation of {time}",
-	"preview.started": "Started",
-	"preview.unit": "Unit",
-	"preview.verified": "Verified",
-	"preview.unverified": "Unverified",
-	"preview.open": "still open",
-	"preview.held": "on legal hold",
-	"erasure.title": "Erase a contact or conversation",
-	"erasure.intro": "Erasure removes messages, files and personal details. Totals in reports stay.",
-	"erasure.held": "Data on legal hold is erased only after the hold is released.",
-	"erasure.start": "Erase…",
-	"erasure.confirm": "Confirm the erasure",
-	"erasure.contact": {
-		one: "The contact and {count} conversation will be erased, even if it is open. This cannot be undone.",
-		other: "The contact and {count} conversations will be erased, including open ones. This cannot be undone."
-	},
-	"erasure.conversations": {
-		one: "{count} conversation will be erased, even if it is open. This cannot be undone.",
-		other: "{count} conversations will be erased, including open ones. This cannot be undone."
-	},
-	"erasure.type": "To confirm, type the number of conversations ({count})",
-	"erasure.go": "Erase permanently",
-	"erasure.requests": "Erasure requests",
-	"erasure.none": "There are no erasure requests.",
-	"erasure.requested": "Requested",
-	"erasure.certificate": "Certificate",
-	"erasure.key": "Public key",
-	"erasure.newer": "Newer",
-	"erasure.older": "Older",
-	"erasure.running": "In progress",
-	"erasure.partial": "Waiting for a legal hold",
-	"erasure.complete": "Complete",
-	"erasure.progress": {
-		one: "{erased} of {count} conversation erased",
-		other: "{erased} of {count} conversations erased"
-	},
-	"erasure.heldCount": "{count} on hold",
-	"erasure.contactHeld": "profile on hold",
-	"erasure.retrying": "Retrying after an error: {error}",
-	"export.title": "Export a person's data",
-	"export.intro": "The ZIP file has the profile, conversations and files. Verify the requester's identity before you send it.",
-	"export.internal": "Add notes and staff-only messages in a separate folder, for review",
-	"export.go": "Download ZIP file",
-	"export.running": "Downloading…",
-	"export.interrupted": "The export was interrupted, and nothing was saved. Try again.",
-	"holds.title": "Place a legal hold",
-	"holds.intro": "A hold blocks erasure, retention, redaction and the deletion of files.",
-	"holds.place": "Place hold",
-	"holds.tooLate": "The hold is active, but the erasure of these had already begun: {ids}",
-	"holds.active": "Active holds",
-	"holds.none": "There are no legal holds.",
-	"holds.placed": "Placed",
-	"holds.action": "Action",
-	"holds.release": "Release",
-	"holds.releaseTitle": "Release the hold {reference}?",
-	"holds.releaseHint": "Waiting erasure requests and retention may then delete the data at once.",
-	"holds.releaseGo": "Release hold",
-	"retention.title": "Retention rules",
-	"retention.intro": "Set the periods in each service (keep) and in the privacy settings. Data without a rule is kept forever.",
-	"retention.none": "There are no rules, so nothing is deleted.",
-	"retention.data": "Data",
-	"retention.keep": "Kept for",
-	"retention.pending": "Pending change",
-	"retention.conversations": "Conversations of {service}",
-	"retention.contacts": "Contacts without conversations",
-	"retention.agent_days": "Agents' working days",
-	"retention.audit": "Audit log",
-	"retention.forever": "Forever",
-	"retention.from": "{keep}, from {time}",
-	"retention.pass": "Daily pass",
-	"retention.run": "Run now",
-	"retention.noPass": "No pass has run yet.",
-	"retention.running": "Running since {time}.",
-	"retention.finished": "Finished on {time}.",
-	"retention.counts": "Erased conversations: {conversations}, contacts: {contacts}, working days: {agent_days}. Kept on hold: {held}.",
-	"retention.paused": "Retention is paused, because the server's clock jumped to {time}. If that is wrong, fix the clock first.",
-	"retention.today": "Today's date",
-	"retention.confirm": "Confirm date and resume",
-	"error.noSession": "There is no conversation with this ID.",
-	"error.changed": "The list of conversations has changed. Check it again.",
-	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
-	"error.level": "This requires storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => ee(() => import("./privacy-de.js"), [], import.meta.url) }), ne = 1e3, A = {
-	no_session: "error.noSession",
-	erasure_changed: "error.changed",
-	backfill_running: "error.backfill",
-	level_too_low: "error.level"
-};
-function j(e) {
-	let t = e.code && A[e.code];
-	return t ? k(t) : n(e);
-}
-var M = (...e) => ({ "Idempotency-Key": c(b, e) });
-function N(e, n) {
-	t(() => {
-		let t = n ? setTimeout(() => void e.load(), ne) : void 0;
-		return () => clearTimeout(t);
-	}, [
-		e,
-		n,
-		e.data.value
-	]);
-}
-function P(e, t) {
-	let n = URL.createObjectURL(new Blob([e], { type: "application/octet-stream" }));
-	Object.assign(document.createElement("a"), {
-		href: n,
-		download: t
-	}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
-}
+import { At as e, F as t, Gn as n, Kn as r, On as i, P as a, S as o, T as s, Vn as c, Xt as l, Z as u, i as d, jn as f, kn as p, l as m, qt as h, r as g, sn as _, tn as v, w as y, x as b } from "./shared.js";
+import { n as x, r as ee, t as S } from "./Sheet.js";
+import { i as C, n as w, r as T, t as E } from "./requests.js";
+import { t as D } from "./saveFile.js";
+import { n as O, t as k } from "./labels.js";
 // src/admin/privacy/parts.tsx
-var F = (e) => new Intl.DateTimeFormat(x.value, {
+var A = (e) => new Intl.DateTimeFormat(p.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), I = ({ problem: e }) => e && a(C, {
+}).format(new Date(e)), j = ({ problem: t }) => t && e(x, {
 	kind: "error",
-	children: j(e.details)
+	children: E(t.details)
 });
-function L({ label: e, columns: t, children: n }) {
-	return a("section", {
+function M({ label: t, columns: n, children: r }) {
+	return e("section", {
 		class: "privacy-table",
 		tabIndex: 0,
 		role: "group",
-		"aria-label": e,
-		children: a("table", {
+		"aria-label": t,
+		children: e("table", {
 			class: "admin-table",
-			children: [a("thead", { children: a("tr", { children: t.map((e) => a("th", {
+			children: [e("thead", { children: e("tr", { children: n.map((t) => e("th", {
 				scope: "col",
-				children: e
-			}, e)) }) }), a("tbody", { children: n })]
+				children: t
+			}, t)) }) }), e("tbody", { children: r })]
 		})
 	});
 }
-var R = ({ session: e, children: t }) => a("a", {
-	href: `${g("history")}?session=${e}`,
-	children: t
+var N = ({ session: t, children: n }) => e("a", {
+	href: `${m("history")}?session=${t}`,
+	children: n
 });
-function z({ of: { session: e, contact_id: t, service: n } }) {
-	let r = a("code", { children: e ?? t ?? n });
-	return a(f, { children: [
-		k(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
+function P({ of: { session: t, contact_id: n, service: i } }) {
+	let a = e("code", { children: t ?? n ?? i });
+	return e(r, { children: [
+		C(t ? "kind.session" : n ? "kind.contact" : "kind.service"),
 		" ",
-		e ? a(R, {
-			session: e,
-			children: r
-		}) : r
+		t ? e(N, {
+			session: t,
+			children: a
+		}) : a
 	] });
 }
-var B = ({ value: e, onInput: t }) => a(h, {
-	label: k("reference"),
-	hint: k("reference.hint"),
+var F = ({ value: n, onInput: r }) => e(t, {
+	label: C("reference"),
+	hint: C("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
-	value: e,
-	onInput: ({ currentTarget: e }) => t(e.value)
-}), V = 6e4;
-function H(e) {
+	value: n,
+	onInput: ({ currentTarget: e }) => r(e.value)
+}), te = 6e4;
+function I(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
-		timeoutMs: V
-	}, n = l(() => d("POST /v1/admin/erasures", t), ""), r = i(new Set()), a = n.data.value?.conversations.map(({ session: e }) => e) ?? [], o = a.filter((e) => r.value.has(e));
+		timeoutMs: te
+	}, n = o(() => h("POST /v1/admin/erasures", t), ""), r = f(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
 	return {
 		resource: n,
 		excluded: r,
-		exclude: o,
+		exclude: a,
 		toggle: (e) => {
 			let t = new Set(r.value);
 			t.delete(e) || t.add(e), r.value = t;
 		},
-		count: a.length - o.length
+		count: i.length - a.length
 	};
 }
-var re = ({ verified: e, open: t, held: n }) => [
-	k(e ? "preview.verified" : "preview.unverified"),
-	t && k("preview.open"),
-	n && k("preview.held")
+var ne = ({ verified: e, open: t, held: n }) => [
+	C(e ? "preview.verified" : "preview.unverified"),
+	t && C("preview.open"),
+	n && C("preview.held")
 ].filter(Boolean).join(", ");
-function U({ preview: { resource: e, excluded: t, toggle: n } }) {
-	let { value: r } = e.data;
-	if (e.problem.value) return a(I, { problem: e.problem.value });
-	if (!r) return a("p", {
+function L({ preview: { resource: t, excluded: n, toggle: i } }) {
+	let { value: a } = t.data;
+	if (t.problem.value) return e(j, { problem: t.problem.value });
+	if (!a) return e("p", {
 		class: "soft",
-		children: k("loading")
+		children: C("loading")
 	});
-	let i = [
-		k("preview.include"),
-		k("preview.started"),
-		k("kind.service"),
-		k("preview.unit"),
-		k("status")
+	let o = [
+		C("preview.include"),
+		C("preview.started"),
+		C("kind.service"),
+		C("preview.unit"),
+		C("status")
 	];
-	return a(f, { children: [
-		r.contacts.length > 1 && a("p", { children: k("preview.merged", { count: r.contacts.length }) }),
-		a("p", {
+	return e(r, { children: [
+		a.contacts.length > 1 && e("p", { children: C("preview.merged", { count: a.contacts.length }) }),
+		e("p", {
 			class: "soft",
-			children: k(r.conversations.length ? "preview.hint" : "preview.none")
+			children: C(a.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		r.conversations.length > 0 && a(L, {
-			label: k("preview.title"),
-			columns: i,
-			children: r.conversations.map((e) => {
-				let { session: r, started: i, service: o, unit: s } = e;
-				return a("tr", {
+		a.conversations.length > 0 && e(M, {
+			label: C("preview.title"),
+			columns: o,
+			children: a.conversations.map((t) => {
+				let { session: r, started: a, service: o, unit: s } = t;
+				return e("tr", {
 					"data-session": r,
 					children: [
-						a("td", { children: a("input", {
+						e("td", { children: e("input", {
 							type: "checkbox",
-							"aria-label": k("preview.includeOne", { time: F(i) }),
-							checked: !t.value.has(r),
-							onChange: () => n(r)
+							"aria-label": C("preview.includeOne", { time: A(a) }),
+							checked: !n.value.has(r),
+							onChange: () => i(r)
 						}) }),
-						a("td", { children: a(R, {
+						e("td", { children: e(N, {
 							session: r,
-							children: F(i)
+							children: A(a)
 						}) }),
-						a("td", { children: o }),
-						a("td", { children: s }),
-						a("td", { children: re(e) })
+						e("td", { children: o }),
+						e("td", { children: s }),
+						e("td", { children: ne(t) })
 					]
 				}, r);
 			})
@@ -261,104 +120,104 @@ function U({ preview: { resource: e, excluded: t, toggle: n } }) {
 	] });
 }
 // src/admin/privacy/Subject.tsx
-var W = ["contact", "session"], G = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-function K(e) {
-	let { contact: t, session: n, service: r } = m.value;
+var R = ["contact", "session"], re = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+function z(e) {
+	let { contact: t, session: n, service: r } = d.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var q = (e = {}) => y({
+var B = (e = {}) => g({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), J = async (e) => e ? (await d("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function Y({ kinds: e }) {
-	let n = K(e), r = o(null), i = o(!0);
-	return t(() => {
-		i.current || r.current?.querySelector("input.field, button")?.focus(), i.current = !1;
-	}, [n === null]), a("div", {
-		ref: r,
-		children: n ? a(ie, { subject: n }) : a(ae, { kinds: e })
+}, { step: !0 }), V = async (e) => e ? (await h("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function H({ kinds: t }) {
+	let r = z(t), i = c(null), a = c(!0);
+	return n(() => {
+		a.current || i.current?.querySelector("input.field, button")?.focus(), a.current = !1;
+	}, [r === null]), e("div", {
+		ref: i,
+		children: r ? e(U, { subject: r }) : e(W, { kinds: t })
 	});
 }
-function ie({ subject: t }) {
-	let n = "contact_id" in t ? t.contact_id : "", r = l(() => J(n), n).data.value?.[0];
-	return a("div", {
+function U({ subject: t }) {
+	let n = "contact_id" in t ? t.contact_id : "", r = o(() => V(n), n).data.value?.[0];
+	return e("div", {
 		class: "privacy-subject",
-		children: [a("div", {
+		children: [e("div", {
 			class: "grow",
-			children: [r && a("p", { children: [
-				a("b", {
+			children: [r && e("p", { children: [
+				e("b", {
 					dir: "auto",
-					children: D(r)
+					children: O(r)
 				}),
 				" ",
-				O(r)
-			] }), a("p", { children: a(z, { of: t }) })]
-		}), a(e, {
+				k(r)
+			] }), e("p", { children: e(P, { of: t }) })]
+		}), e(a, {
 			small: !0,
-			onClick: () => q(),
-			children: k("find.change")
+			onClick: () => B(),
+			children: C("find.change")
 		})]
 	});
 }
-function ae({ kinds: t }) {
-	let n = i("contact"), r = i(""), o = i(""), { data: s, problem: c } = l(() => J(r.value), r.value), u = (e) => {
+function W({ kinds: n }) {
+	let r = f("contact"), i = f(""), s = f(""), { data: c, problem: l } = o(() => V(i.value), i.value), u = (e) => {
 		let t = String(new FormData(e).get("subject")).trim();
-		o.value = n.value === "session" && !G.test(t) ? k("find.notAnId") : "", n.value === "contact" ? r.value = t : o.value || q({ [n.value]: t });
-	}, d = n.value === "contact" ? s.value : null;
-	return a("form", {
+		s.value = r.value === "session" && !re.test(t) ? C("find.notAnId") : "", r.value === "contact" ? i.value = t : s.value || B({ [r.value]: t });
+	}, d = r.value === "contact" ? c.value : null;
+	return e("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
 			e.preventDefault(), u(e.currentTarget);
 		},
 		children: [
-			a("div", {
+			e("div", {
 				class: "admin-toolbar",
 				children: [
-					a(h, {
-						label: k("find.kind"),
-						choices: t.map((e) => ({
+					e(t, {
+						label: C("find.kind"),
+						choices: n.map((e) => ({
 							value: e,
-							label: k(`kind.${e}`)
+							label: C(`kind.${e}`)
 						})),
-						value: n.value,
-						onChange: ({ currentTarget: e }) => n.value = e.value
+						value: r.value,
+						onChange: ({ currentTarget: e }) => r.value = e.value
 					}),
-					a("div", {
+					e("div", {
 						class: "grow",
-						children: a(h, {
-							label: k(`find.${n.value}`),
+						children: e(t, {
+							label: C(`find.${r.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
-							error: o.value
+							error: s.value
 						})
 					}),
-					a(e, {
+					e(a, {
 						type: "submit",
-						children: k(n.value === "contact" ? "find.search" : "find.select")
+						children: C(r.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			a(I, { problem: c.value }),
-			a("p", {
+			e(j, { problem: l.value }),
+			e("p", {
 				class: "soft",
 				role: "status",
-				children: d && k("find.count", { count: d.length })
+				children: d && C("find.count", { count: d.length })
 			}),
-			d?.map((t) => a(e, {
+			d?.map((t) => e(a, {
 				class: "privacy-hit",
-				onClick: () => q({ contact: t.contact_id }),
+				onClick: () => B({ contact: t.contact_id }),
 				children: [
-					a("b", {
+					e("b", {
 						dir: "auto",
-						children: D(t)
+						children: O(t)
 					}),
 					" ",
-					a("span", {
+					e("span", {
 						class: "soft cut",
-						children: O(t)
+						children: k(t)
 					})
 				]
 			}, t.contact_id))
@@ -366,304 +225,304 @@ function ae({ kinds: t }) {
 	});
 }
 // src/admin/privacy/AccessExport.tsx
-async function oe(e) {
+async function G(e) {
 	let t = {
-		Authorization: `Bearer ${s.peek()?.token ?? ""}`,
+		Authorization: `Bearer ${l.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, n = () => Promise.reject(k("export.interrupted")), r = {
+	}, n = () => Promise.reject(C("export.interrupted")), r = {
 		method: "POST",
 		headers: t,
 		body: JSON.stringify(e)
 	}, i = await fetch(new URL("v1/admin/access-exports", _), r).catch(n);
-	if (!i.ok) throw new p(i.status, await i.json().catch(() => null));
-	P(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
+	if (!i.ok) throw new v(i.status, await i.json().catch(() => null));
+	D(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function se({ subject: t }) {
-	let n = H(t), r = i(!1), { busy: o, error: s, run: c } = S(j);
-	return a(f, { children: [a(U, { preview: n }), n.resource.data.value && a(f, { children: [
-		a("label", {
+function K({ subject: t }) {
+	let n = I(t), i = f(!1), { busy: o, error: s, run: c } = b(E);
+	return e(r, { children: [e(L, { preview: n }), n.resource.data.value && e(r, { children: [
+		e("label", {
 			class: "row",
-			children: [a("input", {
+			children: [e("input", {
 				type: "checkbox",
-				checked: r.value,
-				onChange: () => r.value = !r.value
-			}), k("export.internal")]
+				checked: i.value,
+				onChange: () => i.value = !i.value
+			}), C("export.internal")]
 		}),
-		a("div", {
+		e("div", {
 			class: "row",
-			children: [a(e, {
+			children: [e(a, {
 				primary: !0,
-				icon: v,
+				icon: u,
 				"aria-disabled": o.value,
-				onClick: () => void c(() => oe({
+				onClick: () => void c(() => G({
 					...t,
 					exclude: n.exclude,
-					internal: r.value
+					internal: i.value
 				})),
-				children: k("export.go")
-			}), a("span", {
+				children: C("export.go")
+			}), e("span", {
 				class: "soft",
 				role: "status",
-				children: o.value && k("export.running")
+				children: o.value && C("export.running")
 			})]
 		}),
-		a(E, { text: s.value })
+		e(y, { text: s.value })
 	] })] });
 }
 // src/admin/privacy/ErasureList.tsx
-var ce = async () => P((await d("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-async function le(e) {
-	let t = await d("GET /v1/admin/erasures/{id}/certificate", { path: { id: e } });
-	P(JSON.stringify(t, null, 2), `erasure-${e}.json`);
+var q = async () => D((await h("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+async function J(e) {
+	let t = await h("GET /v1/admin/erasures/{id}/certificate", { path: { id: e } });
+	D(JSON.stringify(t, null, 2), `erasure-${e}.json`);
 }
-function ue() {
-	let t = i([]), n = t.value.at(-1) ?? "", r = l(() => d("GET /v1/admin/erasures", { query: { cursor: n } }), n), { erasures: o, cursor: s } = r.data.value ?? {};
-	N(r, o?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: c, run: u } = S(j), p = [
-		k("reference"),
-		k("subject"),
-		k("erasure.requested"),
-		k("status"),
-		k("erasure.certificate")
+function Y() {
+	let t = f([]), n = t.value.at(-1) ?? "", i = o(() => h("GET /v1/admin/erasures", { query: { cursor: n } }), n), { erasures: s, cursor: c } = i.data.value ?? {};
+	T(i, s?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: l, run: d } = b(E), p = [
+		C("reference"),
+		C("subject"),
+		C("erasure.requested"),
+		C("status"),
+		C("erasure.certificate")
 	];
-	return a(f, { children: [
-		a("div", {
+	return e(r, { children: [
+		e("div", {
 			class: "row privacy-heading",
-			children: [a("h2", {
+			children: [e("h2", {
 				class: "grow",
-				children: k("erasure.requests")
-			}), a(e, {
+				children: C("erasure.requests")
+			}), e(a, {
 				small: !0,
-				icon: v,
-				onClick: () => void u(ce),
-				children: k("erasure.key")
+				icon: u,
+				onClick: () => void d(q),
+				children: C("erasure.key")
 			})]
 		}),
-		a(I, { problem: r.problem.value }),
-		a(E, { text: c.value }),
-		o?.length === 0 && a("p", {
+		e(j, { problem: i.problem.value }),
+		e(y, { text: l.value }),
+		s?.length === 0 && e("p", {
 			class: "soft",
-			children: k("erasure.none")
+			children: C("erasure.none")
 		}),
-		!!o?.length && a(L, {
-			label: k("erasure.requests"),
+		!!s?.length && e(M, {
+			label: C("erasure.requests"),
 			columns: p,
-			children: o.map((t) => a("tr", { children: [
-				a("td", {
+			children: s.map((t) => e("tr", { children: [
+				e("td", {
 					dir: "auto",
 					children: t.reference
 				}),
-				a("td", { children: a(z, { of: t }) }),
-				a("td", { children: [F(t.requested_at), a("p", {
+				e("td", { children: e(P, { of: t }) }),
+				e("td", { children: [A(t.requested_at), e("p", {
 					class: "soft small-text",
 					children: t.requested_by
 				})] }),
-				a("td", { children: a(de, { erasure: t }) }),
-				a("td", { children: t.certificates > 0 && a(e, {
+				e("td", { children: e(ie, { erasure: t }) }),
+				e("td", { children: t.certificates > 0 && e(a, {
 					small: !0,
-					icon: v,
-					onClick: () => void u(() => le(t.id)),
-					children: k("erasure.certificate")
+					icon: u,
+					onClick: () => void d(() => J(t.id)),
+					children: C("erasure.certificate")
 				}) })
 			] }, t.id))
 		}),
-		(n || s) && a("div", {
+		(n || c) && e("div", {
 			class: "row",
-			children: [a(e, {
+			children: [e(a, {
 				small: !0,
 				disabled: !n,
 				onClick: () => t.value = t.value.slice(0, -1),
-				children: k("erasure.newer")
-			}), a(e, {
+				children: C("erasure.newer")
+			}), e(a, {
 				small: !0,
-				disabled: !s,
-				onClick: () => t.value = [...t.value, s ?? ""],
-				children: k("erasure.older")
+				disabled: !c,
+				onClick: () => t.value = [...t.value, c ?? ""],
+				children: C("erasure.older")
 			})]
 		})
 	] });
 }
-function de({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: o } }) {
-	let s = [
-		k("erasure.progress", {
-			erased: t,
-			count: n
+function ie({ erasure: { status: t, erased: n, conversations: i, held: a, contact_held: o, last_error: s } }) {
+	let c = [
+		C("erasure.progress", {
+			erased: n,
+			count: i
 		}),
-		r > 0 && k("erasure.heldCount", { count: r }),
-		i && k("erasure.contactHeld")
+		a > 0 && C("erasure.heldCount", { count: a }),
+		o && C("erasure.contactHeld")
 	];
-	return a(f, { children: [
-		a("b", {
+	return e(r, { children: [
+		e("b", {
 			role: "status",
-			children: k(`erasure.${e}`)
+			children: C(`erasure.${t}`)
 		}),
-		a("p", {
+		e("p", {
 			class: "soft small-text",
-			children: s.filter(Boolean).join(", ")
+			children: c.filter(Boolean).join(", ")
 		}),
-		o && a("p", {
+		s && e("p", {
 			class: "error-line small-text",
-			children: k("erasure.retrying", { error: o })
+			children: C("erasure.retrying", { error: s })
 		})
 	] });
 }
-function et({ subject: t, onAccepted: n }) {
-	let r = H(t), o = i(!1), { value: s } = r.resource.data, c = s?.contact_held || s?.conversations.some(({ held: e }) => e);
-	return a(f, { children: [
-		a(U, { preview: r }),
-		c && a(C, {
+function ae({ subject: t, onAccepted: n }) {
+	let i = I(t), o = f(!1), { value: s } = i.resource.data, c = s?.contact_held || s?.conversations.some(({ held: e }) => e);
+	return e(r, { children: [
+		e(L, { preview: i }),
+		c && e(x, {
 			kind: "warning",
-			children: k("erasure.held")
+			children: C("erasure.held")
 		}),
-		s && a("div", { children: a(e, {
+		s && e("div", { children: e(a, {
 			primary: !0,
-			disabled: r.count === 0 && "session" in t,
+			disabled: i.count === 0 && "session" in t,
 			onClick: () => o.value = !0,
-			children: k("erasure.start")
+			children: C("erasure.start")
 		}) }),
-		o.value && a(tt, {
+		o.value && e(oe, {
 			subject: t,
-			preview: r,
+			preview: i,
 			onAccepted: n,
 			onClose: () => o.value = !1
 		})
 	] });
 }
-function tt({ subject: e, preview: { resource: t, exclude: n, count: r }, onAccepted: o, onClose: s }) {
-	let [c, l] = [i(""), i("")], { busy: u, error: f, run: m } = S(j), g = M(c.value, r), _ = async () => {
-		let i = {
-			...e,
-			exclude: n,
-			reference: c.value.trim(),
-			confirmed_count: r
+function oe({ subject: n, preview: { resource: r, exclude: i, count: a }, onAccepted: o, onClose: c }) {
+	let [l, u] = [f(""), f("")], { busy: d, error: p, run: m } = b(E), g = w(l.value, a), _ = async () => {
+		let e = {
+			...n,
+			exclude: i,
+			reference: l.value.trim(),
+			confirmed_count: a
 		};
-		await d("POST /v1/admin/erasures", {
+		await h("POST /v1/admin/erasures", {
 			header: g,
-			body: i,
+			body: e,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof p && e.code === "erasure_changed" && t.load(), e;
+			throw e instanceof v && e.code === "erasure_changed" && r.load(), e;
 		}), o();
 	};
-	return a(T, {
-		title: k("erasure.confirm"),
-		action: k("erasure.go"),
-		disabled: u.value || l.value.trim() !== String(r),
-		error: f.value,
+	return e(s, {
+		title: C("erasure.confirm"),
+		action: C("erasure.go"),
+		disabled: d.value || u.value.trim() !== String(a),
+		error: p.value,
 		onSubmit: () => void m(_),
-		onClose: s,
+		onClose: c,
 		children: [
-			a("p", { children: k("session" in e ? "erasure.conversations" : "erasure.contact", { count: r }) }),
-			a(B, {
-				value: c.value,
-				onInput: (e) => c.value = e
+			e("p", { children: C("session" in n ? "erasure.conversations" : "erasure.contact", { count: a }) }),
+			e(F, {
+				value: l.value,
+				onInput: (e) => l.value = e
 			}),
-			a(h, {
-				label: k("erasure.type", { count: String(r) }),
+			e(t, {
+				label: C("erasure.type", { count: String(a) }),
 				inputMode: "numeric",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => l.value = e.value
+				onInput: ({ currentTarget: e }) => u.value = e.value
 			})
 		]
 	});
 }
 // src/admin/privacy/Holds.tsx
-var X = [...W, "service"];
-function nt({ subject: t, onPlaced: n }) {
-	let r = i(""), { busy: o, error: s, run: c } = S(j), l = M(r.value), u = async () => {
+var X = [...R, "service"];
+function se({ subject: t, onPlaced: n }) {
+	let r = f(""), { busy: i, error: o, run: s } = b(E), c = w(r.value), l = async () => {
 		let e = {
 			...t,
 			reference: r.value.trim()
 		};
-		n((await d("POST /v1/admin/holds", {
-			header: l,
+		n((await h("POST /v1/admin/holds", {
+			header: c,
 			body: e
 		})).already_erasing);
 	};
-	return a("form", {
+	return e("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), c(u);
+			e.preventDefault(), s(l);
 		},
-		children: [a("div", {
+		children: [e("div", {
 			class: "admin-toolbar",
-			children: [a("div", {
+			children: [e("div", {
 				class: "grow",
-				children: a(B, {
+				children: e(F, {
 					value: r.value,
 					onInput: (e) => r.value = e
 				})
-			}), a(e, {
+			}), e(a, {
 				type: "submit",
 				primary: !0,
-				disabled: o.value,
-				children: k("holds.place")
+				disabled: i.value,
+				children: C("holds.place")
 			})]
-		}), a(E, { text: s.value })]
+		}), e(y, { text: o.value })]
 	});
 }
-function rt({ hold: { id: e, reference: t }, onClose: n }) {
-	let { busy: i, error: o, run: s } = S(j), c = async () => {
-		await d("DELETE /v1/admin/holds/{id}", { path: { id: e } }).catch((e) => {
-			if (!(e instanceof p && e.status === 404)) throw e;
-		}), n();
+function ce({ hold: { id: t, reference: n }, onClose: r }) {
+	let { busy: a, error: o, run: c } = b(E), l = async () => {
+		await h("DELETE /v1/admin/holds/{id}", { path: { id: t } }).catch((e) => {
+			if (!(e instanceof v && e.status === 404)) throw e;
+		}), r();
 	};
-	return a(T, {
-		title: k("holds.releaseTitle", { reference: r(t) }),
-		action: k("holds.releaseGo"),
-		disabled: i.value,
+	return e(s, {
+		title: C("holds.releaseTitle", { reference: i(n) }),
+		action: C("holds.releaseGo"),
+		disabled: a.value,
 		error: o.value,
-		onSubmit: () => void s(c),
-		onClose: n,
-		children: a("p", { children: k("holds.releaseHint") })
+		onSubmit: () => void c(l),
+		onClose: r,
+		children: e("p", { children: C("holds.releaseHint") })
 	});
 }
 function Z({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${k(t ? "retention.finished" : "retention.running", { time: F(t ?? e) })} ${k("retention.counts", {
+	return `${C(t ? "retention.finished" : "retention.running", { time: A(t ?? e) })} ${C("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function it({ rules: e }) {
-	return e.length === 0 ? a("p", { children: k("retention.none") }) : a(L, {
-		label: k("retention.title"),
+function le({ rules: t }) {
+	return t.length === 0 ? e("p", { children: C("retention.none") }) : e(M, {
+		label: C("retention.title"),
 		columns: [
-			k("retention.data"),
-			k("retention.keep"),
-			k("retention.pending")
+			C("retention.data"),
+			C("retention.keep"),
+			C("retention.pending")
 		],
-		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => a("tr", { children: [
-			a("td", { children: k(`retention.${e}`, { service: t }) }),
-			a("td", { children: n ?? k("retention.forever") }),
-			a("td", { children: r && a("b", { children: k("retention.from", {
-				keep: r.keep,
-				time: F(r.effective_at)
+		children: t.map(({ kind: t, service: n = "", keep: r, pending: i }) => e("tr", { children: [
+			e("td", { children: C(`retention.${t}`, { service: n }) }),
+			e("td", { children: r ?? C("retention.forever") }),
+			e("td", { children: i && e("b", { children: C("retention.from", {
+				keep: i.keep,
+				time: A(i.effective_at)
 			}) }) })
-		] }, `${e} ${t}`))
+		] }, `${t} ${n}`))
 	});
 }
-function at({ now: t, onConfirm: n }) {
-	return a("form", {
+function ue({ now: n, onConfirm: r }) {
+	return e("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), n(String(new FormData(e.currentTarget).get("date")));
+			e.preventDefault(), r(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [a(C, {
+		children: [e(x, {
 			kind: "warning",
-			children: k("retention.paused", { time: F(t) })
-		}), a("div", {
+			children: C("retention.paused", { time: A(n) })
+		}), e("div", {
 			class: "admin-toolbar",
-			children: [a(h, {
-				label: k("retention.today"),
+			children: [e(t, {
+				label: C("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), a(e, {
+			}), e(a, {
 				type: "submit",
 				primary: !0,
-				children: k("retention.confirm")
+				children: C("retention.confirm")
 			})]
 		})]
 	});
@@ -673,92 +532,92 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let e = K(W), t = i(0);
-		return a(f, { children: [
-			a("h2", { children: k("erasure.title") }),
-			a("p", {
+		let t = z(R), n = f(0);
+		return e(r, { children: [
+			e("h2", { children: C("erasure.title") }),
+			e("p", {
 				class: "soft",
-				children: k("erasure.intro")
+				children: C("erasure.intro")
 			}),
-			a(Y, { kinds: W }),
-			e && a(et, {
-				subject: e,
+			e(H, { kinds: R }),
+			t && e(ae, {
+				subject: t,
 				onAccepted: () => {
-					t.value += 1, q();
+					n.value += 1, B();
 				}
-			}, JSON.stringify(e)),
-			a(ue, {}, t.value)
+			}, JSON.stringify(t)),
+			e(Y, {}, n.value)
 		] });
 	},
 	export: function() {
-		let e = K(W);
-		return a(f, { children: [
-			a("h2", { children: k("export.title") }),
-			a("p", {
+		let t = z(R);
+		return e(r, { children: [
+			e("h2", { children: C("export.title") }),
+			e("p", {
 				class: "soft",
-				children: k("export.intro")
+				children: C("export.intro")
 			}),
-			a(Y, { kinds: W }),
-			e && a(se, { subject: e }, JSON.stringify(e))
+			e(H, { kinds: R }),
+			t && e(K, { subject: t }, JSON.stringify(t))
 		] });
 	},
 	holds: function() {
-		let t = K(X), n = l(() => d("GET /v1/admin/holds", {}), ""), r = i([]), o = i(null), s = (e) => {
-			r.value = e, q(), n.load();
-		}, c = n.data.value?.holds;
-		return a(f, { children: [
-			a("h2", { children: k("holds.title") }),
-			a("p", {
+		let t = z(X), n = o(() => h("GET /v1/admin/holds", {}), ""), i = f([]), s = f(null), c = (e) => {
+			i.value = e, B(), n.load();
+		}, l = n.data.value?.holds;
+		return e(r, { children: [
+			e("h2", { children: C("holds.title") }),
+			e("p", {
 				class: "soft",
-				children: k("holds.intro")
+				children: C("holds.intro")
 			}),
-			a(Y, { kinds: X }),
-			t && a(nt, {
+			e(H, { kinds: X }),
+			t && e(se, {
 				subject: t,
-				onPlaced: s
+				onPlaced: c
 			}, JSON.stringify(t)),
-			r.value.length > 0 && a(C, {
+			i.value.length > 0 && e(x, {
 				kind: "error",
-				children: k("holds.tooLate", { ids: r.value.join(", ") })
+				children: C("holds.tooLate", { ids: i.value.join(", ") })
 			}),
-			a("h2", {
+			e("h2", {
 				class: "privacy-heading",
-				children: k("holds.active")
+				children: C("holds.active")
 			}),
-			a(I, { problem: n.problem.value }),
-			c?.length === 0 && a("p", {
+			e(j, { problem: n.problem.value }),
+			l?.length === 0 && e("p", {
 				class: "soft",
-				children: k("holds.none")
+				children: C("holds.none")
 			}),
-			!!c?.length && a(L, {
-				label: k("holds.active"),
+			!!l?.length && e(M, {
+				label: C("holds.active"),
 				columns: [
-					k("reference"),
-					k("subject"),
-					k("holds.placed"),
-					k("holds.action")
+					C("reference"),
+					C("subject"),
+					C("holds.placed"),
+					C("holds.action")
 				],
-				children: c.map((t) => a("tr", { children: [
-					a("td", {
+				children: l.map((t) => e("tr", { children: [
+					e("td", {
 						dir: "auto",
 						children: t.reference
 					}),
-					a("td", { children: a(z, { of: t }) }),
-					a("td", { children: [F(t.placed_at), a("p", {
+					e("td", { children: e(P, { of: t }) }),
+					e("td", { children: [A(t.placed_at), e("p", {
 						class: "soft small-text",
 						children: t.placed_by
 					})] }),
-					a("td", { children: a(e, {
+					e("td", { children: e(a, {
 						small: !0,
-						onClick: () => o.value = t,
-						children: k("holds.release")
+						onClick: () => s.value = t,
+						children: C("holds.release")
 					}) })
 				] }, t.id))
 			}),
-			o.value && a(rt, {
-				hold: o.value,
+			s.value && e(ce, {
+				hold: s.value,
 				onClose: () => {
-					o.value = null, n.load();
+					s.value = null, n.load();
 				}
 			})
 		] });
@@ -766,57 +625,57 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let t = l(() => d("GET /v1/admin/retention", {}), ""), { value: n } = t.data, r = !!n && !n.paused && (n.pass_requested || !!n.pass && !n.pass.finished_at);
-		N(t, r);
-		let { error: i, run: o } = S(j), s = (e) => void o(() => e().then(() => t.load()));
-		return a(f, { children: [
-			a("h2", { children: k("retention.title") }),
-			a("p", {
+		let t = o(() => h("GET /v1/admin/retention", {}), ""), { value: n } = t.data, i = !!n && !n.paused && (n.pass_requested || !!n.pass && !n.pass.finished_at);
+		T(t, i);
+		let { error: s, run: c } = b(E), l = (e) => void c(() => e().then(() => t.load()));
+		return e(r, { children: [
+			e("h2", { children: C("retention.title") }),
+			e("p", {
 				class: "soft",
-				children: k("retention.intro")
+				children: C("retention.intro")
 			}),
-			a(I, { problem: t.problem.value }),
-			n?.paused && a(at, {
+			e(j, { problem: t.problem.value }),
+			n?.paused && e(ue, {
 				now: n.now,
-				onConfirm: (e) => s(() => d("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+				onConfirm: (e) => l(() => h("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			n && a(it, { rules: n.rules }),
-			n && a(f, { children: [a("div", {
+			n && e(le, { rules: n.rules }),
+			n && e(r, { children: [e("div", {
 				class: "row privacy-heading",
-				children: [a("h2", {
+				children: [e("h2", {
 					class: "grow",
-					children: k("retention.pass")
-				}), a(e, {
+					children: C("retention.pass")
+				}), e(a, {
 					small: !0,
-					disabled: r || n.paused || !n.rules.some(({ keep: e }) => e),
-					onClick: () => s(() => d("POST /v1/admin/retention/passes", {})),
-					children: k("retention.run")
+					disabled: i || n.paused || !n.rules.some(({ keep: e }) => e),
+					onClick: () => l(() => h("POST /v1/admin/retention/passes", {})),
+					children: C("retention.run")
 				})]
-			}), a("p", {
+			}), e("p", {
 				role: "status",
-				children: n.pass ? Z(n.pass) : k("retention.noPass")
+				children: n.pass ? Z(n.pass) : C("retention.noPass")
 			})] }),
-			a(E, { text: i.value })
+			e(y, { text: s.value })
 		] });
 	}
 }, $ = Object.keys(Q);
-function ot() {
-	let e = $.find((e) => e === m.value.tab) ?? "erasure", t = Q[e];
-	return a(te, {
-		title: w("page.privacy"),
+function de() {
+	let t = $.find((e) => e === d.value.tab) ?? "erasure", n = Q[t];
+	return e(S, {
+		title: ee("page.privacy"),
 		class: "privacy",
-		children: [a("fieldset", {
+		children: [e("fieldset", {
 			class: "switch",
-			children: [a("legend", {
+			children: [e("legend", {
 				class: "unseen",
-				children: k("tab.label")
-			}), $.map((t) => a("label", { children: [a("input", {
+				children: C("tab.label")
+			}), $.map((n) => e("label", { children: [e("input", {
 				type: "radio",
 				name: "privacy-tab",
-				checked: t === e,
-				onChange: () => y({ tab: t }, { step: !0 })
-			}), k(`tab.${t}`)] }, t))]
-		}), a(t, {})]
+				checked: n === t,
+				onChange: () => g({ tab: n }, { step: !0 })
+			}), C(`tab.${n}`)] }, n))]
+		}), e(n, {})]
 	});
 }
-export { ot as default };
+export { de as default };

@@ -1,4 +1,4 @@
-import { $t as e, A as t, At as n, Bn as r, Bt as i, C as a, Ct as o, Dt as s, En as c, Et as l, Gt as u, Hn as d, In as f, K as p, Kt as m, Ln as h, Lt as g, Nn as _, Nt as v, Pt as y, Rn as b, S as x, Sn as S, Tn as C, Ut as w, Vn as T, Xt as E, Zt as ee, a as te, an as D, c as ne, en as re, f as ie, i as O, jt as ae, kt as oe, l as se, n as ce, nn as le, o as ue, on as de, pn as et, q as tt, r as k, rt as nt, sn as rt, t as it, wn as at, x as ot, xn as st, zn as A } from "./shared.js";
+import { An as e, At as t, C as n, Dn as r, Dt as i, En as a, Ft as o, Gn as s, Hn as c, Kn as l, Lt as u, Nt as d, P as f, Pt as p, Rn as m, Rt as h, S as g, Un as _, Vn as v, Vt as y, Wn as b, Wt as x, X as S, Xt as C, Yt as w, Z as ee, a as T, an as E, c as te, dn as ne, en as re, f as ie, fn as ae, i as D, in as O, jn as oe, jt as se, kn as ce, l as le, n as ue, o as de, qn as et, qt as tt, r as k, sn as nt, st as rt, t as it, tn as at, un as A, vn as ot, x as st } from "./shared.js";
 // src/reports/i18n/en.ts
 var ct = {
 	title: "Reports",
@@ -195,10 +195,10 @@ var ct = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, j = S(ct, { de: () => st(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = S(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => st(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
+}, j = r(ct, { de: () => a(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = r(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => a(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
 function nn(e, t) {
-	let n = `${at.value} ${JSON.stringify(t)}`;
-	return tn.has(n) || tn.set(n, new e(at.value, t)), tn.get(n);
+	let n = `${ce.value} ${JSON.stringify(t)}`;
+	return tn.has(n) || tn.set(n, new e(ce.value, t)), tn.get(n);
 }
 var M = (e, t, n = {}) => nn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
@@ -206,7 +206,7 @@ var M = (e, t, n = {}) => nn(Intl.NumberFormat, {
 	...n
 }).format(e);
 function N(e, t) {
-	return e === null ? "–" : t === "duration" ? et(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
+	return e === null ? "–" : t === "duration" ? ot(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
 }
 var rn = (e) => N(e, "duration").padStart(7, "0:00:00");
 function P(e, t) {
@@ -275,68 +275,68 @@ var un = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e));
 // src/reports/names.ts
 function dn(e) {
 	let t = `name.${e}`;
-	return lt(t) ? j(t) : D(e);
+	return lt(t) ? j(t) : A(e);
 }
 var er = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], tr = (e) => er.includes(e) ? dn(e) : D(e), nr = {
-	unit: (e) => D(e, ae.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: g,
-	queue: y,
-	channel: (e) => e === "web" && !oe(e) ? dn(e) : n(e),
-	agent: s,
-	bot: (e) => D(e, s(e)),
-	tag: i,
+], tr = (e) => er.includes(e) ? dn(e) : A(e), nr = {
+	unit: (e) => A(e, o.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: y,
+	queue: h,
+	channel: (e) => e === "web" && !d(e) ? dn(e) : p(e),
+	agent: se,
+	bot: (e) => A(e, se(e)),
+	tag: x,
 	missed_deadline: dn
 }, rr = (e, t) => nr[e](t);
 function ir(e, t) {
-	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = ae.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
+	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: s = [], tags: c = [] } = o.value ?? {}, l = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
 	return {
 		unit: () => n.map((e) => e.unit),
-		service: () => r.filter(c).map((e) => e.service),
-		queue: () => i.filter(c).map((e) => e.queue),
+		service: () => r.filter(l).map((e) => e.service),
+		queue: () => i.filter(l).map((e) => e.queue),
 		channel: () => ["web", ...a.map((e) => e.channel)],
-		agent: () => o.filter(c).map((e) => e.agent),
+		agent: () => s.filter(l).map((e) => e.agent),
 		bot: () => [],
-		tag: () => s.filter(c).map((e) => e.tag),
+		tag: () => c.filter(l).map((e) => e.tag),
 		missed_deadline: () => []
 	}[e]();
 }
 // src/reports/parts/Defined.tsx
 var ar = 8;
-function R({ definition: e, onClick: t, children: n }) {
-	let i = b(), a = f(null), o = f(null), [s, c] = A(!1), u = () => c(!0), d = () => c(!1);
-	return r(() => {
+function R({ definition: e, onClick: n, children: r }) {
+	let i = _(), a = v(null), o = v(null), [c, u] = b(!1), d = () => u(!0), f = () => u(!1);
+	return s(() => {
 		let e = o.current;
-		if (!s || !e) return;
+		if (!c || !e) return;
 		let t = () => {
 			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > ar;
 			e.style.left = `${Math.max(ar, Math.min(t, innerWidth - e.offsetWidth - ar))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
 		let n = new AbortController();
-		return addEventListener("keydown", ({ key: e }) => e === "Escape" && d(), { signal: n.signal }), addEventListener("scroll", t, {
+		return addEventListener("keydown", ({ key: e }) => e === "Escape" && f(), { signal: n.signal }), addEventListener("scroll", t, {
 			signal: n.signal,
 			capture: !0
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [s, e]), !e && !t ? l(T, { children: n }) : l("span", {
-		onPointerEnter: u,
-		onPointerLeave: d,
-		children: [l("button", {
+	}, [c, e]), !e && !n ? t(l, { children: r }) : t("span", {
+		onPointerEnter: d,
+		onPointerLeave: f,
+		children: [t("button", {
 			ref: a,
 			type: "button",
-			class: `term ${t ? "sorts" : ""}`,
+			class: `term ${n ? "sorts" : ""}`,
 			"aria-describedby": e && i,
-			onFocus: u,
-			onBlur: d,
-			onClick: t ?? u,
-			children: n
-		}), e && l("span", {
+			onFocus: d,
+			onBlur: f,
+			onClick: n ?? d,
+			children: r
+		}), e && t("span", {
 			ref: o,
 			id: i,
 			role: "tooltip",
@@ -346,25 +346,25 @@ function R({ definition: e, onClick: t, children: n }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function z({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
-	let o = b();
-	return l("section", {
-		class: `report-card ${i ? "half" : ""}`,
-		"aria-labelledby": o,
-		children: [l("header", { children: [
-			l("h2", {
-				id: o,
-				children: l(R, {
-					definition: t,
+function z({ title: e, definition: n, note: r, controls: i, half: a, children: o }) {
+	let s = _();
+	return t("section", {
+		class: `report-card ${a ? "half" : ""}`,
+		"aria-labelledby": s,
+		children: [t("header", { children: [
+			t("h2", {
+				id: s,
+				children: t(R, {
+					definition: n,
 					children: e
 				})
 			}),
-			l("p", {
+			t("p", {
 				class: "grow soft small-text",
-				children: n
+				children: r
 			}),
-			r
-		] }), a]
+			i
+		] }), o]
 	});
 }
 // src/reports/logic/table.ts
@@ -378,14 +378,14 @@ function sr(e, t, n) {
 }
 // src/reports/parts/Table.tsx
 var cr = 100;
-function lr({ cell: { text: e, href: t, heat: n } }) {
-	return l(t ? "a" : "span", {
-		class: `value ${n ?? ""}`,
-		href: t,
+function lr({ cell: { text: e, href: n, heat: r } }) {
+	return t(n ? "a" : "span", {
+		class: `value ${r ?? ""}`,
+		href: n,
 		children: [
-			n && l(o, { size: "small" }),
+			r && t(i, { size: "small" }),
 			e,
-			n && l("span", {
+			r && t("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})
@@ -393,70 +393,70 @@ function lr({ cell: { text: e, href: t, heat: n } }) {
 	});
 }
 function ur({ label: e, name: n, columns: r, rows: i, total: a, sort: o, bars: s }) {
-	let [c, u] = A(cr), d = o ? sr(i, r, o.order) : i, f = i.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), m = (e) => e.map((e, t) => l("td", {
-		"data-metric": r[t]?.key,
-		children: l(lr, { cell: e })
-	}, t)), h = ({ key: e, title: t, definition: n }) => {
-		let r = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
-		return l("th", {
+	let [c, l] = b(cr), u = o ? sr(i, r, o.order) : i, d = i.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), p = (e) => e.map((e, n) => t("td", {
+		"data-metric": r[n]?.key,
+		children: t(lr, { cell: e })
+	}, n)), m = ({ key: e, title: n, definition: r }) => {
+		let i = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
+		return t("th", {
 			scope: "col",
-			"aria-sort": r,
-			children: l(R, {
-				definition: n,
+			"aria-sort": i,
+			children: t(R, {
+				definition: r,
 				onClick: o && (() => o.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
 				}(o.order, e))),
-				children: [t, r && l(p, { size: "small" })]
+				children: [n, i && t(S, { size: "small" })]
 			})
 		}, e);
 	};
-	return l("div", {
+	return t("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [l("table", {
+		children: [t("table", {
 			class: s ? "with-bars" : "",
 			children: [
-				l("thead", { children: l("tr", { children: [
-					h({
+				t("thead", { children: t("tr", { children: [
+					m({
 						key: or,
 						title: n
 					}),
-					s && l("td", {}),
-					r.map(h)
+					s && t("td", {}),
+					r.map(m)
 				] }) }),
-				l("tbody", { children: d.slice(0, c).map((e) => l("tr", {
+				t("tbody", { children: u.slice(0, c).map((e) => t("tr", {
 					"data-id": e.key,
 					children: [
-						l("th", {
+						t("th", {
 							scope: "row",
-							children: l("bdi", { children: e.href ? l("a", {
+							children: t("bdi", { children: e.href ? t("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						s && l("td", {
+						s && t("td", {
 							class: "bar",
-							children: l("span", { style: { width: `${(e.cells[0]?.value ?? 0) / f * 100}%` } })
+							children: t("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
 						}),
-						m(e.cells)
+						p(e.cells)
 					]
 				}, e.key)) }),
-				a && l("tfoot", { children: l("tr", { children: [
-					l("th", {
+				a && t("tfoot", { children: t("tr", { children: [
+					t("th", {
 						scope: "row",
 						children: j("table.total")
 					}),
-					s && l("td", {}),
-					m(a)
+					s && t("td", {}),
+					p(a)
 				] }) })
 			]
-		}), i.length > c && l(t, {
+		}), i.length > c && t(f, {
 			small: !0,
 			class: "more",
-			onClick: () => u(c + cr),
+			onClick: () => l(c + cr),
 			children: j("table.more", { count: i.length - c })
 		})]
 	});
@@ -836,49 +836,49 @@ function ai(e, t) {
 var oi = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, si = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
 // src/reports/charts/Chart.tsx
 function ci({ axis: e, controls: n, ...r }) {
-	let { slots: i, series: a, title: o, target: s, kind: c } = r, [u, d] = A(!1), [f, p] = A(-1), m = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, h = i[f], g = l(t, {
+	let { slots: i, series: a, title: o, target: s, kind: c } = r, [l, u] = b(!1), [d, p] = b(-1), m = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, h = i[d], g = t(f, {
 		small: !0,
 		bare: !0,
-		icon: nt,
-		"aria-pressed": u,
-		onClick: () => d(!u),
+		icon: rt,
+		"aria-pressed": l,
+		onClick: () => u(!l),
 		children: j("chart.table")
 	}), _ = () => i.map((e, t) => ({
 		key: String(t),
 		name: m(e),
 		cells: a.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return l(z, {
+	return t(z, {
 		...r,
 		note: h ? m(h) : r.note,
 		controls: [n, g],
-		children: u ? l("div", {
+		children: l ? t("div", {
 			class: "chart",
-			children: l(ur, {
+			children: t(ur, {
 				label: o,
 				name: e,
 				columns: a,
 				rows: _()
 			})
-		}) : l("div", {
+		}) : t("div", {
 			class: "chart",
-			children: [l("ul", {
+			children: [t("ul", {
 				class: "legend",
-				children: [a.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => l("li", {
-					class: `key-${r} ${i}`,
+				children: [a.map(({ key: e, title: n, definition: r, mark: i, color: a, cells: o }) => t("li", {
+					class: `key-${i} ${a}`,
 					children: [
-						l(R, {
-							definition: n,
-							children: t
+						t(R, {
+							definition: r,
+							children: n
 						}),
 						" ",
-						l("b", { children: a[f]?.text })
+						t("b", { children: o[d]?.text })
 					]
-				}, e)), s != null && l("li", {
+				}, e)), s != null && t("li", {
 					class: "key-line target",
 					children: j("target.is", { target: P(s, c) })
 				})]
-			}), l(ea, {
+			}), t(ea, {
 				...r,
 				label: j("chart.image", { title: o }),
 				onHover: p
@@ -893,99 +893,99 @@ var li = 184, U = {
 	left: 44
 }, ui = 44, di = 12;
 function ea(e) {
-	let { slots: t, series: n, kind: r, target: i, strides: a, labelWidth: o = 64, label: s, onHover: c } = e, u = f(null), [d, p] = A(600);
-	h(() => {
+	let { slots: n, series: r, kind: i, target: a, strides: o, labelWidth: s = 64, label: l, onHover: u } = e, d = v(null), [f, p] = b(600);
+	c(() => {
 		let e = new ResizeObserver(([e]) => e && p(e.contentRect.width));
-		return u.current && e.observe(u.current), () => e.disconnect();
+		return d.current && e.observe(d.current), () => e.disconnect();
 	}, []);
-	let m = n.filter(({ mark: e }) => e === "bar"), g = n.filter(({ mark: e }) => e === "line"), _ = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), v = t.map((e, t) => Math.max(_(t, m.length), ...g.map(({ cells: e }) => e[t]?.value ?? 0))), y = ai(Math.max(i ?? 0, ...v), r === "decimal" ? "count" : r), [b, x, S] = [
+	let m = r.filter(({ mark: e }) => e === "bar"), h = r.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = n.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), y = ai(Math.max(a ?? 0, ..._), i === "decimal" ? "count" : i), [x, S, C] = [
 		U.left,
-		d - U.right,
+		f - U.right,
 		li - U.bottom
-	], C = Math.max(0, x - b) / t.length, w = Math.min(ui, C * .72), T = (e) => b + (e + .5) * C, E = (e) => S - e / (y.at(-1) ?? 1) * (S - U.top), ee = function(e, t, n) {
+	], w = Math.max(0, S - x) / n.length, ee = Math.min(ui, w * .72), T = (e) => x + (e + .5) * w, E = (e) => C - e / (y.at(-1) ?? 1) * (C - U.top), te = function(e, t, n) {
 		let r = Math.ceil(e / Math.max(1, t)), i = n.at(-1) ?? 1;
 		return n.find((e) => e >= r) ?? Math.ceil(r / i) * i;
-	}(t.length, Math.floor((x - b) / o), a), te = ({ key: e, color: t, cells: n }, r, i) => {
-		let a = E(_(i, r + 1)), o = E(_(i, r)) - a;
-		return l(ta, {
-			href: n[i]?.href,
-			children: l("rect", {
-				class: t,
-				x: T(i) - w / 2,
-				y: a,
-				width: w,
-				height: o
+	}(n.length, Math.floor((S - x) / s), o), ne = ({ key: e, color: n, cells: r }, i, a) => {
+		let o = E(g(a, i + 1)), s = E(g(a, i)) - o;
+		return t(ta, {
+			href: r[a]?.href,
+			children: t("rect", {
+				class: n,
+				x: T(a) - ee / 2,
+				y: o,
+				width: ee,
+				height: s
 			})
 		}, e);
-	}, D = ({ key: e, color: n, cells: r }) => {
-		let i = r.map(({ value: e }, t) => e === null ? null : [T(t), E(e)]), a = (e) => C >= di && n !== "previous" || !(i[e - 1] || i[e + 1]);
-		return l("g", {
-			class: `trace ${n}`,
-			children: [l("path", { d: si(i) }), i.map((e, n) => e && a(n) && l("circle", {
-				class: `${r[n]?.heat} ${t[n]?.isProvisional ? "provisional" : ""}`,
+	}, re = ({ key: e, color: r, cells: i }) => {
+		let a = i.map(({ value: e }, t) => e === null ? null : [T(t), E(e)]), o = (e) => w >= di && r !== "previous" || !(a[e - 1] || a[e + 1]);
+		return t("g", {
+			class: `trace ${r}`,
+			children: [t("path", { d: si(a) }), a.map((e, r) => e && o(r) && t("circle", {
+				class: `${i[r]?.heat} ${n[r]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
 				r: 3
-			}, n))]
+			}, r))]
 		}, e);
 	};
-	return l("div", {
-		ref: u,
+	return t("div", {
+		ref: d,
 		class: "plot",
 		role: "img",
-		"aria-label": s,
-		onPointerLeave: () => c(-1),
-		children: l("svg", {
-			width: d,
+		"aria-label": l,
+		onPointerLeave: () => u(-1),
+		children: t("svg", {
+			width: f,
 			height: li,
 			"aria-hidden": "true",
 			children: [
-				y.map((e) => l("g", {
+				y.map((e) => t("g", {
 					class: "grid",
-					children: [l("path", { d: `M${b} ${Math.round(E(e)) + .5}H${x}` }), l("text", {
-						x: b - 6,
+					children: [t("path", { d: `M${x} ${Math.round(E(e)) + .5}H${S}` }), t("text", {
+						x: x - 6,
 						y: E(e) + 4,
 						"text-anchor": "end",
-						children: P(e, r)
+						children: P(e, i)
 					})]
 				}, e)),
-				t.map(({ tick: e, isProvisional: t }, r) => l("g", {
-					class: `slot ${t ? "provisional" : ""}`,
-					onPointerEnter: () => c(r),
+				n.map(({ tick: e, isProvisional: n }, i) => t("g", {
+					class: `slot ${n ? "provisional" : ""}`,
+					onPointerEnter: () => u(i),
 					children: [
-						l(ta, {
-							href: n[0]?.cells[r]?.href,
-							children: l("rect", {
+						t(ta, {
+							href: r[0]?.cells[i]?.href,
+							children: t("rect", {
 								class: "band",
-								x: T(r) - C / 2,
+								x: T(i) - w / 2,
 								y: U.top,
-								width: C,
-								height: S - U.top
+								width: w,
+								height: C - U.top
 							})
 						}),
-						m.map((e, t) => te(e, t, r)),
-						r % ee === 0 && l("text", {
-							x: T(r),
+						m.map((e, t) => ne(e, t, i)),
+						i % te === 0 && t("text", {
+							x: T(i),
 							y: 179,
 							"text-anchor": "middle",
 							children: e
 						})
 					]
-				}, r)),
-				i != null && l("g", {
+				}, i)),
+				a != null && t("g", {
 					class: "trace target",
-					children: l("path", { d: `M${b} ${E(i)}H${x}` })
+					children: t("path", { d: `M${x} ${E(a)}H${S}` })
 				}),
-				[...g].reverse().map(D)
+				[...h].reverse().map(re)
 			]
 		})
 	});
 }
-function ta({ href: e, children: t }) {
-	return l("g", {
+function ta({ href: e, children: n }) {
+	return t("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
-		children: t
+		children: n
 	});
 }
 // src/reports/charts/Breakdown.tsx
@@ -997,67 +997,67 @@ function ra(e, t) {
 		text: N(n, "ratio")
 	};
 }
-function ia({ view: e, metric: t, half: n }) {
-	if (t === "wait_histogram") return l(aa, { view: e });
-	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = na(a.map(([, e]) => e));
-	a.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
-	let s = a.map(([n, r]) => {
-		let i = tr(n);
+function ia({ view: e, metric: n, half: r }) {
+	if (n === "wait_histogram") return t(aa, { view: e });
+	let { title: i, definition: a } = e.column(n), o = Object.entries(e.data.total.breakdowns[n] ?? {}), s = na(o.map(([, e]) => e));
+	o.sort(([e, t], [r, i]) => n === "survey_scores" && Number(r) - Number(e) || i - t);
+	let c = o.map(([t, r]) => {
+		let i = tr(t);
 		return {
-			key: n,
+			key: t,
 			name: i,
-			cells: [e.part(t, n, i), ra(r, o)]
+			cells: [e.part(n, t, i), ra(r, s)]
 		};
-	}), c = [{
-		key: t,
-		title: j(e.kind(t) === "duration" ? "table.duration" : "table.count")
+	}), l = [{
+		key: n,
+		title: j(e.kind(n) === "duration" ? "table.duration" : "table.count")
 	}, {
 		key: "share",
 		title: j("table.share")
 	}];
-	return l(z, {
-		title: r,
-		definition: i,
-		half: n,
-		children: s.length ? l(ur, {
-			label: r,
-			name: j(`part.${t}`),
-			columns: c,
-			rows: s,
+	return t(z, {
+		title: i,
+		definition: a,
+		half: r,
+		children: c.length ? t(ur, {
+			label: i,
+			name: j(`part.${n}`),
+			columns: l,
+			rows: c,
 			bars: !0
-		}) : l("p", { children: j("table.empty") })
+		}) : t("p", { children: j("table.empty") })
 	});
 }
 function aa({ view: e }) {
-	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...H, "longer"].map((t, n) => {
-		let [r, a] = [H[n - 1], H[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
+	let { key: n, title: r, definition: i } = e.column("wait_histogram"), a = (e) => N(Number(e) * 1e3, "duration"), o = [...H, "longer"].map((t, n) => {
+		let [r, i] = [H[n - 1], H[n]], o = i ? "≤" : ">", s = Number(i ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && i ? `${a(r)} – ${a(i)}` : `${o} ${a(i ?? r)}`;
 		return {
 			name: l,
 			tick: c,
 			cell: e.part("wait_histogram", t, l)
 		};
-	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => ra(na(o.slice(0, t + 1)), na(o)));
-	return l(ci, {
+	}), s = o.map(({ cell: e }) => e.value ?? 0), c = s.map((e, t) => ra(na(s.slice(0, t + 1)), na(s)));
+	return t(ci, {
 		half: !0,
-		title: n,
-		definition: r,
+		title: r,
+		definition: i,
 		axis: j("part.wait_histogram"),
-		slots: a,
+		slots: o,
 		kind: "count",
 		strides: [1],
 		labelWidth: 37,
 		series: [{
-			key: t,
+			key: n,
 			title: j("metric.answered"),
 			mark: "bar",
 			color: "first",
-			cells: a.map(({ cell: e }) => e)
+			cells: o.map(({ cell: e }) => e)
 		}, {
 			key: "cumulative",
 			title: j("chart.cumulative"),
 			mark: "none",
 			color: "",
-			cells: s
+			cells: c
 		}]
 	});
 }
@@ -1226,30 +1226,30 @@ var ds = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 	...i
 }), ec = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
 // src/reports/parts/controls.tsx
-function Z({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return l("select", {
-		class: `field ${i ? "active" : ""}`,
+function Z({ label: e, value: n, options: r, onChange: i, isActive: a }) {
+	return t("select", {
+		class: `field ${a ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
-		value: t,
-		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => l("option", {
+		value: n,
+		onChange: ({ currentTarget: e }) => i(e.value),
+		children: r.map(([e, n]) => t("option", {
 			value: e,
-			children: t
+			children: n
 		}, e))
 	});
 }
-function tc({ label: e, value: t, options: n, onChange: r }) {
-	let i = b();
-	return l("fieldset", {
+function tc({ label: e, value: n, options: r, onChange: i }) {
+	let a = _();
+	return t("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => l("label", { children: [l("input", {
+		children: r.map(([e, r]) => t("label", { children: [t("input", {
 			type: "radio",
-			name: i,
-			checked: e === t,
-			onChange: () => r(e)
-		}), n] }, e))
+			name: a,
+			checked: e === n,
+			onChange: () => i(e)
+		}), r] }, e))
 	});
 }
 // src/reports/charts/HeatMap.tsx
@@ -1262,57 +1262,57 @@ var nc = [
 	6,
 	7
 ], rc = Array.from({ length: 24 }, (e, t) => t);
-function ic({ view: e, metrics: t }) {
-	let n = X(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
-		let a = i[n] ?? null;
-		return a === null || a === 0 && r === "count" ? [] : {
+function ic({ view: e, metrics: n }) {
+	let r = X(n, D.value.heat), i = e.kind(r), a = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: n }) => {
+		let a = n[r] ?? null;
+		return a === null || a === 0 && i === "count" ? [] : {
 			weekday: e,
 			hour: t,
 			value: a
 		};
-	}), a = n === "service_level", o = (e) => a ? 1 - e : e, [s] = [...i].sort((e, t) => o(t.value) - o(e.value)), c = a ? e.target : null, u = (e, t) => {
-		let n = i.find((n) => n.weekday === e && n.hour === t)?.value;
-		if (n === void 0 || !s) return l("td", { class: "shade-0" }, t);
-		let a = ce(n, c);
-		return l("td", {
-			class: a || `shade-${c === null ? oi(o(n), o(s.value)) : 0}`,
-			children: [P(n, r), a && l("span", {
+	}), o = r === "service_level", s = (e) => o ? 1 - e : e, [c] = [...a].sort((e, t) => s(t.value) - s(e.value)), l = o ? e.target : null, u = (e, n) => {
+		let r = a.find((t) => t.weekday === e && t.hour === n)?.value;
+		if (r === void 0 || !c) return t("td", { class: "shade-0" }, n);
+		let o = ue(r, l);
+		return t("td", {
+			class: o || `shade-${l === null ? oi(s(r), s(c.value)) : 0}`,
+			children: [P(r, i), o && t("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})]
-		}, t);
-	}, d = s && {
-		value: P(s.value, r),
-		day: un(s.weekday),
-		hour: s.hour
-	}, f = [d && j(a ? "heat.low" : "heat.peak", d), c && j("target.is", { target: P(c, r) })], p = t.map((e) => [e, j(`metric.${e}`)]);
-	return l(z, {
+		}, n);
+	}, d = c && {
+		value: P(c.value, i),
+		day: un(c.weekday),
+		hour: c.hour
+	}, f = [d && j(o ? "heat.low" : "heat.peak", d), l && j("target.is", { target: P(l, i) })], p = n.map((e) => [e, j(`metric.${e}`)]);
+	return t(z, {
 		title: j("heat.title"),
-		definition: e.column(n).definition,
+		definition: e.column(r).definition,
 		note: f.filter(Boolean).join(" · "),
-		controls: l(Z, {
+		controls: t(Z, {
 			label: j("heat.metric"),
-			value: n,
+			value: r,
 			options: p,
 			onChange: (e) => k({ heat: e })
 		}),
-		children: l("div", {
+		children: t("div", {
 			class: "scroller",
 			role: "group",
 			"aria-label": j("heat.title"),
 			tabIndex: 0,
-			children: l("table", {
+			children: t("table", {
 				class: "heat-map",
-				children: [l("thead", { children: l("tr", { children: [l("th", {
+				children: [t("thead", { children: t("tr", { children: [t("th", {
 					scope: "col",
-					children: l("span", {
+					children: t("span", {
 						class: "unseen",
 						children: j("heat.day")
 					})
-				}), rc.map((e) => l("th", {
+				}), rc.map((e) => t("th", {
 					scope: "col",
 					children: String(e).padStart(2, "0")
-				}, e))] }) }), l("tbody", { children: nc.map((e) => l("tr", { children: [l("th", {
+				}, e))] }) }), t("tbody", { children: nc.map((e) => t("tr", { children: [t("th", {
 					scope: "row",
 					children: un(e)
 				}), rc.map((t) => u(e, t))] }, e)) })]
@@ -1374,111 +1374,111 @@ function lc(e, t, n) {
 		});
 	});
 }
-function uc({ view: e, ...t }) {
-	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = cc(r).map(({ start: e, end: t }) => ({
-		name: cn(e, t, a, o),
-		tick: ln(e, a, o, s.from === s.to),
-		isProvisional: ss(e, t, i)
+function uc({ view: e, ...n }) {
+	let { selection: r, series: i, now: a } = e.data, { step: o, zone: s, range: c } = r, l = cc(i).map(({ start: e, end: t }) => ({
+		name: cn(e, t, o, s),
+		tick: ln(e, o, s, c.from === c.to),
+		isProvisional: ss(e, t, a)
 	}));
-	return l(ci, {
+	return t(ci, {
 		half: !0,
-		slots: c,
-		strides: ac[a],
+		slots: l,
+		strides: ac[o],
 		axis: j("step"),
-		...t
+		...n
 	});
 }
 function dc({ view: e }) {
-	let { range: t, step: n } = e.data.selection, r = is(t), i = r.map((e) => [e, j(`step.${e}`)]), a = X([n, ...r], O.value.step);
-	return l(Z, {
+	let { range: n, step: r } = e.data.selection, i = is(n), a = i.map((e) => [e, j(`step.${e}`)]), o = X([r, ...i], D.value.step);
+	return t(Z, {
 		label: j("step"),
-		value: a,
-		options: i,
+		value: o,
+		options: a,
 		onChange: (e) => k({ step: e })
 	});
 }
-function el({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
-	let i = [...n, ...r].map((t, r) => ({
+function el({ view: e, volume: { title: n, bars: r, more: i = [] } }) {
+	let a = [...r, ...i].map((t, n) => ({
 		...e.column(t),
-		mark: n.includes(t) ? "bar" : "none",
-		color: oc[r] ?? "",
+		mark: r.includes(t) ? "bar" : "none",
+		color: oc[n] ?? "",
 		cells: lc(e, t, e.data.series)
 	}));
-	return l(uc, {
+	return t(uc, {
 		view: e,
-		title: j(t),
-		series: i,
-		kind: e.kind(X(n, "")),
-		controls: l(dc, { view: e })
+		title: j(n),
+		series: a,
+		kind: e.kind(X(r, "")),
+		controls: t(dc, { view: e })
 	});
 }
 function tl({ view: e }) {
-	let { trends: t, volume: n } = e.tab, r = X(t, O.value.trend), i = [{
-		...e.column(r),
+	let { trends: n, volume: r } = e.tab, i = X(n, D.value.trend), a = [{
+		...e.column(i),
 		mark: "line",
 		color: "current",
-		cells: lc(e, r, e.data.series)
-	}], a = lc(e, r, e.data.previousSeries).map((e) => ({
+		cells: lc(e, i, e.data.series)
+	}], o = lc(e, i, e.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
-	a.some(({ value: e }) => e) && i.push({
+	o.some(({ value: e }) => e) && a.push({
 		key: "previous",
 		title: j("chart.previous"),
 		mark: "line",
 		color: "previous",
-		cells: a
+		cells: o
 	});
-	let o = t.map((e) => [e, j(`metric.${e}`)]);
-	return l(uc, {
+	let s = n.map((e) => [e, j(`metric.${e}`)]);
+	return t(uc, {
 		view: e,
 		title: j("chart.trend"),
-		series: i,
-		kind: e.kind(r),
-		target: r === "service_level" ? e.target : null,
-		controls: l(T, { children: [l(Z, {
+		series: a,
+		kind: e.kind(i),
+		target: i === "service_level" ? e.target : null,
+		controls: t(l, { children: [t(Z, {
 			label: j("chart.metric"),
-			value: r,
-			options: o,
+			value: i,
+			options: s,
 			onChange: (e) => k({ trend: e })
-		}), !n && l(dc, { view: e })] })
+		}), !r && t(dc, { view: e })] })
 	});
 }
 // src/reports/parts/GroupTable.tsx
 var Q = "target";
-function nl({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), u = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), d = i.rows.some((t) => e.targetOf(t) !== null), f = u.flatMap((e) => e === "service_level" && d ? [e, Q] : [e]), p = i.rows.filter((e) => u.some((t) => e.metrics[t])).map((t) => {
-		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
+function nl({ view: e, layout: n, half: r }) {
+	let { selection: i, table: a } = e.data, { group: o } = i, { groups: s, filters: c } = e.tab, l = j(o === "tag" ? "table.tagged" : n.title), u = n.columns.filter((e) => e !== "turned_away" || o !== "queue"), d = a.rows.some((t) => e.targetOf(t) !== null), f = u.flatMap((e) => e === "service_level" && d ? [e, Q] : [e]), p = a.rows.filter((e) => u.some((t) => e.metrics[t])).map((t) => {
+		let { id: n = "" } = t, r = c.includes(o) && a.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? D(n, t.name) : rr(a, n),
+			name: t.name ? A(n, t.name) : rr(o, n),
 			href: r ? `?${ec({
-				...O.value,
-				[a]: n
+				...D.value,
+				[o]: n
 			})}` : void 0,
 			cells: f.map((r) => r === Q ? il(e, t) : e.cell(r, t, rl(e, n), e.targetOf(t)))
 		};
 	}), m = f.map((t) => t === Q ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), h = [...f, or].flatMap((e) => [`-${e}`, e]), g = t === e.tab.tables[0] ? "sort" : "sort2", _ = t.title === "table.time" && [
+	} : e.cell(t, a.total, { of: o })), h = [...f, or].flatMap((e) => [`-${e}`, e]), g = n === e.tab.tables[0] ? "sort" : "sort2", _ = n.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in r.filters), v = !e.tab.tilesFromTable && !r.filters[a], y = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), v && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
-	return l(z, {
-		title: c,
-		half: n,
+	].some((e) => e in i.filters), v = !e.tab.tilesFromTable && !i.filters[o], y = [(o === "tag" || o === "missed_deadline") && j("table.overlap"), v && (o === "queue" || o === "agent" || o === "tag") && j(`table.without.${o}`)];
+	return t(z, {
+		title: l,
+		half: r,
 		note: y.filter(Boolean).join(" "),
-		controls: o.length > 1 && l(tc, {
+		controls: s.length > 1 && t(tc, {
 			label: j("by"),
-			value: X([a, ...o], O.value.by),
-			options: o.map((e) => [e, j(`one.${e}`)]),
+			value: X([o, ...s], D.value.by),
+			options: s.map((e) => [e, j(`one.${e}`)]),
 			onChange: (e) => k({ by: e })
 		}),
-		children: p.length ? l(ur, {
-			label: c,
-			name: j(`one.${a}`),
+		children: p.length ? t(ur, {
+			label: l,
+			name: j(`one.${o}`),
 			columns: f.map((t) => t === Q ? {
 				key: t,
 				title: j(Q)
@@ -1486,11 +1486,11 @@ function nl({ view: e, layout: t, half: n }) {
 			rows: p,
 			total: p.length > 1 ? m : void 0,
 			sort: {
-				order: X(h, O.value[g]),
+				order: X(h, D.value[g]),
 				onOrder: (e) => k({ [g]: e })
 			},
-			bars: t.bars
-		}) : l("p", { children: j(_ ? "table.noTime" : "table.empty") })
+			bars: n.bars
+		}) : t("p", { children: j(_ ? "table.noTime" : "table.empty") })
 	});
 }
 function rl({ data: { selection: e } }, t) {
@@ -1514,132 +1514,132 @@ function il(e, t) {
 }
 // src/reports/parts/Tiles.tsx
 function al({ view: e }) {
-	return l("dl", {
+	return t("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => l(ol, {
+		children: e.tab.tiles.map((n) => t(ol, {
 			view: e,
-			metric: t
-		}, t))
+			metric: n
+		}, n))
 	});
 }
-function ol({ view: e, metric: t }) {
-	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && P(e.target, a);
-	return l("div", {
-		class: i.heat,
-		"data-metric": t,
+function ol({ view: e, metric: n }) {
+	let { title: r, definition: i } = e.column(n), a = e.cell(n, e.data.total, e.totalScope), o = e.kind(n), s = n === "service_level" && e.target !== null && P(e.target, o);
+	return t("div", {
+		class: a.heat,
+		"data-metric": n,
 		children: [
-			l("dt", { children: l(R, {
-				definition: r,
-				children: n
+			t("dt", { children: t(R, {
+				definition: i,
+				children: r
 			}) }),
-			l("dd", {
+			t("dd", {
 				class: "big",
-				children: [l(lr, { cell: i }), a === "duration" && i.value !== null && l("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [t(lr, { cell: a }), o === "duration" && a.value !== null && t("small", { children: [" ", a.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			l("dd", { children: l(sl, {
-				current: i.value,
-				previous: e.data.previousTotal?.metrics[t] ?? null,
-				kind: a
+			t("dd", { children: t(sl, {
+				current: a.value,
+				previous: e.data.previousTotal?.metrics[n] ?? null,
+				kind: o
 			}) }),
-			o && l("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
+			s && t("dd", { children: j(a.heat ? "target.below" : "target.is", { target: s }) })
 		]
 	});
 }
-function sl({ current: e, previous: t, kind: n }) {
-	if (t === null || t === 0 && n === "count" && e !== 0) return l(T, { children: j("change.none") });
-	let { direction: r, amount: i = "", isPoints: a } = an(e, t, n) ?? {};
-	return r === "same" ? l(T, { children: j("change.same") }) : l(T, { children: [
-		r && l("b", { children: [
-			l("span", {
+function sl({ current: e, previous: n, kind: r }) {
+	if (n === null || n === 0 && r === "count" && e !== 0) return t(l, { children: j("change.none") });
+	let { direction: i, amount: a = "", isPoints: o } = an(e, n, r) ?? {};
+	return i === "same" ? t(l, { children: j("change.same") }) : t(l, { children: [
+		i && t("b", { children: [
+			t("span", {
 				"aria-hidden": "true",
-				children: r === "up" ? "↑" : "↓"
+				children: i === "up" ? "↑" : "↓"
 			}),
-			l("span", {
+			t("span", {
 				class: "unseen",
-				children: j(`change.${r}`)
+				children: j(`change.${i}`)
 			}),
 			" ",
-			a ? j("change.points", { amount: i }) : i
+			o ? j("change.points", { amount: a }) : a
 		] }),
 		" ",
-		j("change.from", { value: N(t, n) })
+		j("change.from", { value: N(n, r) })
 	] });
 }
 // src/reports/Body.tsx
 var cl = 9e5;
-function ll({ view: e, isBusy: t }) {
-	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return l("div", {
+function ll({ view: e, isBusy: n }) {
+	let { data: r, tab: i } = e, a = !i.activity.some((e) => r.total.metrics[e]);
+	return t("div", {
 		class: "report-body",
-		"aria-busy": t,
-		children: [l(dl, { data: n }), i ? l(eu, {
+		"aria-busy": n,
+		children: [t(dl, { data: r }), a ? t(eu, {
 			title: j("empty.title"),
-			text: j(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : l(ul, { view: e }, n.selection.tab)]
+			text: j(r.selection.tab === "bots" ? "empty.bots" : "empty.text")
+		}) : t(ul, { view: e }, r.selection.tab)]
 	});
 }
 function ul({ view: e }) {
-	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, s = a.slice(o), c = e.data.selection.tab === "satisfaction";
-	return l(T, { children: [
-		l(al, { view: e }),
-		t && l(el, {
+	let { volume: n, trends: r, heatMap: i, tables: a, breakdowns: o } = e.tab, s = r.length && !n ? 1 : 0, c = o.slice(s), u = e.data.selection.tab === "satisfaction";
+	return t(l, { children: [
+		t(al, { view: e }),
+		n && t(el, {
 			view: e,
-			volume: t
+			volume: n
 		}),
-		n.length > 0 && l(tl, { view: e }),
-		a.slice(0, o).map((t) => l(ia, {
+		r.length > 0 && t(tl, { view: e }),
+		o.slice(0, s).map((n) => t(ia, {
 			view: e,
-			metric: t,
+			metric: n,
 			half: !0
-		}, t)),
-		r && l(ic, {
+		}, n)),
+		i && t(ic, {
 			view: e,
-			metrics: r
+			metrics: i
 		}),
-		i.map((t) => l(nl, {
+		a.map((n) => t(nl, {
 			view: e,
-			layout: t,
-			half: c
-		}, t.title)),
-		s.map((t) => l(ia, {
+			layout: n,
+			half: u
+		}, n.title)),
+		c.map((n) => t(ia, {
 			view: e,
-			metric: t,
-			half: c || s.length > 1
-		}, t))
+			metric: n,
+			half: u || c.length > 1
+		}, n))
 	] });
 }
-function dl({ data: { selection: e, previous: t, series: n, now: r } }) {
-	let { range: i, zone: a } = e, o = on(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : sn(s, a), u = Date.parse(n.to), d = s !== null && s < u && r - s > cl;
-	return l(T, { children: [
-		l("p", {
+function dl({ data: { selection: e, previous: n, series: r, now: i } }) {
+	let { range: a, zone: o } = e, s = on(a, o), c = r.as_of ? Date.parse(r.as_of) : null, u = c === null ? "" : sn(c, o), d = Date.parse(r.to), f = c !== null && c < d && i - c > cl;
+	return t(l, { children: [
+		t("p", {
 			class: "report-period soft small-text",
-			children: [l("span", { children: t ? j("period.compared", {
-				period: o,
-				previous: on(t, a)
-			}) : o }), l("span", { children: [
-				c && j("period.asOf", { time: c }),
+			children: [t("span", { children: n ? j("period.compared", {
+				period: s,
+				previous: on(n, o)
+			}) : s }), t("span", { children: [
+				u && j("period.asOf", { time: u }),
 				" ",
-				ss(Date.parse(n.from), u, r) && j("period.provisional")
+				ss(Date.parse(r.from), d, i) && j("period.provisional")
 			] })]
 		}),
-		n.backfilling && l("p", {
+		r.backfilling && t("p", {
 			class: "report-notice",
 			children: j("backfilling")
 		}),
-		d && l("p", {
+		f && t("p", {
 			class: "report-notice",
-			children: j("delayed", { time: c })
+			children: j("delayed", { time: u })
 		})
 	] });
 }
-function eu({ title: e, text: t, children: n }) {
-	return l("div", {
+function eu({ title: e, text: n, children: r }) {
+	return t("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			l("h2", { children: e }),
-			l("p", { children: t }),
-			n
+			t("h2", { children: e }),
+			t("p", { children: n }),
+			r
 		]
 	});
 }
@@ -1652,7 +1652,7 @@ async function nu(e, t) {
 			...n,
 			metrics: [...new Set(t)].join()
 		};
-		return w("GET /v1/statistics", {
+		return tt("GET /v1/statistics", {
 			query: r,
 			timeoutMs: tu
 		});
@@ -1680,7 +1680,7 @@ async function nu(e, t) {
 			of: a
 		}) : null,
 		f ? h(f, { step: "weekday_hour" }) : null
-	]), [T, E] = p ? [y.total, S?.total] : [b.total, x?.total];
+	]), [w, ee] = p ? [y.total, S?.total] : [b.total, x?.total];
 	return {
 		selection: e,
 		now: t,
@@ -1689,8 +1689,8 @@ async function nu(e, t) {
 		series: b,
 		previousSeries: x,
 		weekdays: C,
-		total: T,
-		previousTotal: E
+		total: w,
+		previousTotal: ee
 	};
 }
 // src/reports/parts/Downloads.tsx
@@ -1704,8 +1704,8 @@ var ru = [
 	parquet: "Parquet"
 };
 async function au(e, t) {
-	let n = () => Promise.reject(new ee(0)), r = { Authorization: `Bearer ${m.peek()?.token}` }, i = await fetch(new URL(e, le), { headers: r }).catch(n);
-	if (!i.ok) throw new ee(i.status, await i.json().catch(() => null));
+	let n = () => Promise.reject(new at(0)), r = { Authorization: `Bearer ${C.peek()?.token}` }, i = await fetch(new URL(e, nt), { headers: r }).catch(n);
+	if (!i.ok) throw new at(i.status, await i.json().catch(() => null));
 	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
 		href: a,
@@ -1713,44 +1713,44 @@ async function au(e, t) {
 	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
 function ou({ selection: e, run: n }) {
-	let { range: r, zone: i, group: a, step: o, filters: s } = e, c = (e, i, a, o) => l("div", {
+	let { range: r, zone: i, group: a, step: o, filters: s } = e, c = (e, i, a, o) => t("div", {
 		class: "row",
-		children: [l("span", {
+		children: [t("span", {
 			class: "grow",
 			children: e
 		}), Object.entries(iu).map(([s, c]) => {
-			let u = `${a}?${ec({
+			let l = `${a}?${ec({
 				...o,
 				format: s,
 				bom: s === "csv" ? "true" : ""
-			})}`, d = () => au(u, `${i}_${r.from}_${r.to}.${s}`);
-			return l(t, {
+			})}`, u = () => au(l, `${i}_${r.from}_${r.to}.${s}`);
+			return t(f, {
 				small: !0,
 				"aria-label": `${e}: ${c}`,
-				onClick: () => n(d),
+				onClick: () => n(u),
 				children: c
 			}, s);
 		})]
-	}, i), d = (t, n, r) => c(t, `report-by-${n}`, "v1/statistics", {
+	}, i), l = (t, n, r) => c(t, `report-by-${n}`, "v1/statistics", {
 		...ds(e),
 		...r
-	}), f = {
+	}), u = {
 		from: r.from,
 		to: r.to,
 		zone: i,
 		unit: s.unit
 	};
-	return l(ie, {
+	return t(ie, {
 		label: j("download"),
-		icon: tt,
+		icon: ee,
 		worded: !0,
 		children: [
-			l("p", { children: j("download.report") }),
-			d(j("download.table", { dimension: j(`one.${a}`) }), a, { of: a }),
-			d(j("download.series"), o, { step: o }),
-			u.value && l("p", { children: j("download.datasets") }),
-			u.value && ru.map((e) => c(j(`download.${e}`), e, "v1/statistics/export", {
-				...f,
+			t("p", { children: j("download.report") }),
+			l(j("download.table", { dimension: j(`one.${a}`) }), a, { of: a }),
+			l(j("download.series"), o, { step: o }),
+			w.value && t("p", { children: j("download.datasets") }),
+			w.value && ru.map((e) => c(j(`download.${e}`), e, "v1/statistics/export", {
+				...u,
 				dataset: e
 			}))
 		]
@@ -1768,37 +1768,37 @@ function cu({ selection: e, defaultZone: n }) {
 		...su,
 		i
 	]);
-	return l("div", {
+	return t("div", {
 		class: "report-filters",
 		role: "group",
 		"aria-label": j("filters"),
 		children: [
-			l(lu, { selection: e }),
-			V[r].filters.map((e) => l(uu, {
+			t(lu, { selection: e }),
+			V[r].filters.map((e) => t(uu, {
 				dimension: e,
 				filters: s
 			}, e)),
-			Object.keys(s).length > 0 && l(t, {
+			Object.keys(s).length > 0 && t(f, {
 				small: !0,
 				bare: !0,
 				onClick: () => $(Object.fromEntries(dr.map((e) => [e, ""]))),
 				children: j("filters.clear")
 			}),
-			l("span", { class: "grow" }),
-			cs(r) && (r === "queues" || o) && l(Z, {
+			t("span", { class: "grow" }),
+			cs(r) && (r === "queues" || o) && t(Z, {
 				label: j("threshold"),
 				value: o,
 				isActive: o !== "",
 				options: [["", j("threshold.configured")], ...H.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			l(Z, {
+			t(Z, {
 				label: j("zone"),
 				value: i,
 				options: [...c].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			l(tc, {
+			t(tc, {
 				label: j("time"),
 				value: a,
 				options: [["clock", j("time.clock")], ["business", j("time.business")]],
@@ -1807,42 +1807,42 @@ function cu({ selection: e, defaultZone: n }) {
 		]
 	});
 }
-function lu({ selection: { preset: e, range: t } }) {
-	let n = {
+function lu({ selection: { preset: e, range: n } }) {
+	let r = {
 		range: "",
-		from: t.from,
-		to: t.to
-	}, r = (e) => l("input", {
+		from: n.from,
+		to: n.to
+	}, i = (e) => t("input", {
 		type: "date",
 		class: "field",
 		"aria-label": j(`range.${e}`),
-		value: t[e],
+		value: n[e],
 		onChange: ({ currentTarget: { value: t } }) => ca(t) && k({
-			...n,
+			...r,
 			[e]: t
 		})
 	});
-	return l(T, { children: [l(Z, {
+	return t(l, { children: [t(Z, {
 		label: j("range"),
 		value: e,
 		options: [...co, "custom"].map((e) => [e, j(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? n : {
+		onChange: (e) => $(e === "custom" ? r : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), e === "custom" && [r("from"), r("to")]] });
+	}), e === "custom" && [i("from"), i("to")]] });
 }
-function uu({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !u.value ? [] : ir(e, t.unit);
-	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
-	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), l(Z, {
+function uu({ dimension: e, filters: n }) {
+	let r = n[e] ?? "", i = e === "agent" && !w.value ? [] : ir(e, n.unit);
+	if (!r && i.length < (e === "tag" ? 1 : 2)) return null;
+	let a = [...new Set([...i, r])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
+	return a.sort(([, e], [, t]) => e.localeCompare(t)), t(Z, {
 		label: j(`one.${e}`),
-		value: n,
-		isActive: n !== "",
-		options: [["", j(`all.${e}`)], ...i],
+		value: r,
+		isActive: r !== "",
+		options: [["", j(`all.${e}`)], ...a],
 		onChange: (t) => $({ [e]: t })
 	});
 }
@@ -1862,8 +1862,8 @@ var du = {
 	"not_ready_time",
 	"not_ready_reasons"
 ], nd = class {
-	constructor(t, n) {
-		e(this, "data", void 0), e(this, "tab", void 0), e(this, "target", void 0), e(this, "totalScope", void 0), e(this, "metrics", void 0), this.data = t, this.tab = V[t.selection.tab], this.metrics = new Map([...n.metrics, ...n.breakdowns].map((e) => [e.name, e])), this.target = it(t.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: t.selection.group } : {};
+	constructor(e, t) {
+		O(this, "data", void 0), O(this, "tab", void 0), O(this, "target", void 0), O(this, "totalScope", void 0), O(this, "metrics", void 0), this.data = e, this.tab = V[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = it(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
@@ -1883,7 +1883,7 @@ var du = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? ce(i, r) : ""
+			heat: e === "service_level" ? ue(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
@@ -1896,7 +1896,7 @@ var du = {
 		return {
 			value: t,
 			text: t !== null && td.includes(e) ? rn(t) : N(t, r),
-			href: c ? `${se("history")}?${ec(s)}` : void 0
+			href: c ? `${le("history")}?${ec(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
@@ -1909,20 +1909,20 @@ var du = {
 	}
 }, rd = 6e4, id = 1e4, ad = 31;
 function od({ who: e }) {
-	let t = _(() => new te(e, {
-		store: new E("sessionStorage", "holdfast.reports."),
+	let n = m(() => new T(e, {
+		store: new re("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void v()
+		onConnect: () => void u()
 	}), []);
-	r(() => (t.start(), () => t.stop()), []);
-	let n = c(!1), i = x(() => cd(n, w("GET /v1/statistics/metrics", {})), "");
-	return l(ne, {
+	s(() => (n.start(), () => n.stop()), []);
+	let r = oe(!1), i = g(() => cd(r, tt("GET /v1/statistics/metrics", {})), "");
+	return t(te, {
 		page: "reports",
-		socket: t,
-		children: l("main", {
+		socket: n,
+		children: t("main", {
 			class: "reports",
 			onClick: sd,
-			children: i.data.value ? l(ud, { catalog: i.data.value }) : l(T, { children: [l("h1", { children: j("title") }), i.problem.value ? l(tf, { problem: i.problem.value }) : l(dd, { isRetrying: n.value })] })
+			children: i.data.value ? t(ud, { catalog: i.data.value }) : t(l, { children: [t("h1", { children: j("title") }), i.problem.value ? t(tf, { problem: i.problem.value }) : t(dd, { isRetrying: r.value })] })
 		})
 	});
 }
@@ -1930,7 +1930,7 @@ function sd(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(O.value).map((e) => [e, ""]);
+	let n = Object.keys(D.value).map((e) => [e, ""]);
 	k(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
 async function cd(e, t) {
@@ -1938,94 +1938,94 @@ async function cd(e, t) {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof ee && t.retryable, t;
+		throw e.value = t instanceof at && t.retryable, t;
 	}
 }
 function ld(e) {
-	let t = c(!1), [n, i] = A(0), { data: a, problem: o } = x(async () => e.error ? null : cd(t, nu(e, re.now())), JSON.stringify(e), n), s = f(null);
-	return (a.value || o.value) && (s.current = a.value), r(() => {
-		let { series: n, now: r = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > r - 864e5, s = q(e.range.from, e.range.to) <= ad;
+	let t = oe(!1), [n, r] = b(0), { data: i, problem: a } = g(async () => e.error ? null : cd(t, nu(e, E.now())), JSON.stringify(e), n), o = v(null);
+	return (i.value || a.value) && (o.current = i.value), s(() => {
+		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = q(e.range.from, e.range.to) <= ad;
 		if (!n?.backfilling && !(o && s)) return;
-		let c = setInterval(() => document.hidden || t.peek() || i((e) => e + 1), n?.backfilling && s ? id : rd);
+		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? id : rd);
 		return () => clearInterval(c);
-	}, [a.value]), {
-		loaded: s.current,
-		isBusy: !a.value,
-		problem: o.value,
+	}, [i.value]), {
+		loaded: o.current,
+		isBusy: !i.value,
+		problem: a.value,
 		isRetrying: t.value
 	};
 }
 function ud({ catalog: e }) {
-	let t = us(O.value, {
+	let n = us(D.value, {
 		zone: e.zone,
-		now: re.now(),
-		isSupervisor: u.value
-	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = ld(t), o = ot(ef), s = () => t.error ? l(eu, {
+		now: E.now(),
+		isSupervisor: w.value
+	}), { loaded: r, isBusy: i, problem: a, isRetrying: o } = ld(n), s = st(ef), c = () => n.error ? t(eu, {
 		title: j("error.title"),
-		text: j(`error.${t.error}`, { count: oo })
-	}) : i ? l(tf, { problem: i }) : n ? l(ll, {
-		view: new nd(n, e),
-		isBusy: r
-	}) : l(dd, { isRetrying: a }), c = [n && a && j("retrying"), o.error.value && j("download.failed", { reason: o.error.value })];
-	return l(T, { children: [
-		l("header", { children: [
-			l("h1", { children: j("title") }),
-			l("nav", {
+		text: j(`error.${n.error}`, { count: oo })
+	}) : a ? t(tf, { problem: a }) : r ? t(ll, {
+		view: new nd(r, e),
+		isBusy: i
+	}) : t(dd, { isRetrying: o }), u = [r && o && j("retrying"), s.error.value && j("download.failed", { reason: s.error.value })];
+	return t(l, { children: [
+		t("header", { children: [
+			t("h1", { children: j("title") }),
+			t("nav", {
 				class: "report-tabs",
 				"aria-label": j("title"),
-				children: ti(u.value).map((e) => l("a", {
+				children: ti(w.value).map((e) => t("a", {
 					href: `?${ec({
-						...O.value,
+						...D.value,
 						tab: e
 					})}`,
-					"aria-current": e === t.tab ? "page" : void 0,
-					children: j(e === "agents" && !u.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === n.tab ? "page" : void 0,
+					children: j(e === "agents" && !w.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			l("span", {
+			t("span", {
 				class: "soft",
 				role: "status",
-				children: o.busy.value && j("download.busy")
+				children: s.busy.value && j("download.busy")
 			}),
-			e.sample && l("span", {
+			e.sample && t("span", {
 				class: "chip",
 				children: j("sample")
 			}),
-			!t.error && l(ou, {
-				selection: t,
-				run: o.run
+			!n.error && t(ou, {
+				selection: n,
+				run: s.run
 			})
 		] }),
-		l(cu, {
-			selection: t,
+		t(cu, {
+			selection: n,
 			defaultZone: e.zone
 		}),
-		c.some(Boolean) && l("p", {
+		u.some(Boolean) && t("p", {
 			class: "report-notice",
 			role: "alert",
-			children: c.filter(Boolean).join(" ")
+			children: u.filter(Boolean).join(" ")
 		}),
-		s()
+		c()
 	] });
 }
 function dd({ isRetrying: e }) {
-	return l("p", {
+	return t("p", {
 		class: "report-state",
 		role: "status",
 		children: j(e ? "retrying" : "loading")
 	});
 }
 function ef(e) {
-	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: de(e.detail ?? "") }) : a(e);
+	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ne(e.detail ?? "") }) : n(e);
 }
 function tf({ problem: e }) {
-	return e.code === "level_too_low" ? l(eu, {
+	return e.code === "level_too_low" ? t(eu, {
 		title: j("level.title"),
 		text: j("level.text")
-	}) : l(eu, {
+	}) : t(eu, {
 		title: j("error.title"),
 		text: ef(e.details),
-		children: location.search && l("a", {
+		children: location.search && t("a", {
 			href: "?",
 			children: j("error.reset")
 		})
@@ -2033,7 +2033,7 @@ function tf({ problem: e }) {
 }
 // src/reports/main.tsx
 var nf = document.getElementById("page");
-await C(navigator.languages, rt), nf && d(l(function() {
-	let e = m.value;
-	return e ? l(od, { who: e }, e.agent) : l(ue, {});
+await e(navigator.languages, ae), nf && et(t(function() {
+	let e = C.value;
+	return e ? t(od, { who: e }, e.agent) : t(de, {});
 }, {}), nf);

@@ -1,6 +1,6 @@
-import { $t as e, A as t, Bn as n, C as r, En as i, Et as a, H as o, Hn as s, Kt as c, Mn as l, Nn as u, Nt as d, Sn as f, Tn as p, Ut as m, Vn as h, W as g, Wt as _, Xt as v, Zt as y, a as b, c as x, d as S, hn as C, in as w, j as T, jt as E, o as D, on as O, rt as k, sn as A, tn as j, ut as ee, xn as M } from "./shared.js";
+import { An as e, At as t, C as n, Dn as r, En as i, F as a, Ft as o, Gn as s, J as c, Jt as l, K as ee, Kn as u, Ln as d, Lt as f, P as p, Rn as m, Xt as h, a as g, bn as _, c as v, d as y, dn as b, en as x, fn as S, in as C, jn as w, ln as T, mt as E, o as D, on as O, qn as k, qt as A, st as j, tn as M } from "./shared.js";
 // src/admin/responses/i18n.ts
-var N = f({
+var N = r({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = f({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => M(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => i(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -46,33 +46,33 @@ var N = f({
 	"tr",
 	"zh"
 ];
-function F({ wording: e, onChange: t }) {
-	let n = (n, r) => t({ text: {
+function F({ wording: e, onChange: n }) {
+	let r = (t, r) => n({ text: {
 		...e.text,
-		[n]: r
+		[t]: r
 	} });
-	return a(h, { children: [
-		Object.entries(e.text).map(([e, t]) => a(T, {
+	return t(u, { children: [
+		Object.entries(e.text).map(([e, n]) => t(a, {
 			lines: 4,
-			label: e ? N("text.in", { language: C(e) }) : N("text"),
-			value: t,
-			onInput: ({ currentTarget: t }) => n(e, t.value)
+			label: e ? N("text.in", { language: _(e) }) : N("text"),
+			value: n,
+			onInput: ({ currentTarget: t }) => r(e, t.value)
 		}, e)),
-		a("div", {
+		t("div", {
 			class: "row wraps",
-			children: [a("select", {
+			children: [t("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [a("option", {
+				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
+				children: [t("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => a("option", {
+				}), P.filter((t) => !(t in e.text)).map((e) => t("option", {
 					value: e,
-					children: C(e)
+					children: _(e)
 				}, e))]
-			}), a("p", {
+			}), t("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,45 +80,45 @@ function F({ wording: e, onChange: t }) {
 				})
 			})]
 		}),
-		a("div", {
+		t("div", {
 			class: "pair",
-			children: [a(T, {
+			children: [t(a, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), a(T, {
+				onInput: ({ currentTarget: e }) => n({ shortcut: e.value })
+			}), t(a, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => t({ category: e.value })
+				onInput: ({ currentTarget: e }) => n({ category: e.value })
 			})]
 		}),
-		a(I, {
+		t(I, {
 			wording: e,
-			onChange: t
+			onChange: n
 		})
 	] });
 }
-function I({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(E.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return a("fieldset", { children: [a("legend", { children: [
-		a("b", { children: N("units") }),
+function I({ wording: { units: e = [] }, onChange: n }) {
+	let r = new Map(o.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
+	return t("fieldset", { children: [t("legend", { children: [
+		t("b", { children: N("units") }),
 		" ",
-		_.value && a("span", {
+		l.value && t("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), a("div", {
+	] }), t("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => a("label", {
+		children: [...new Set([...r.keys(), ...e])].map((n) => t("label", {
 			class: "row",
-			children: [a("input", {
+			children: [t("input", {
 				type: "checkbox",
-				checked: e.includes(t),
-				onChange: () => r(t)
-			}), n.get(t) || t]
-		}, t))
+				checked: e.includes(n),
+				onChange: () => i(n)
+			}), r.get(n) || n]
+		}, n))
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
@@ -153,8 +153,8 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	e.units,
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
-	constructor(t) {
-		R(this, K), e(this, "entries", l(null)), e(this, "drafts", l(new Map())), z(this, G, void 0), V(G, this, new v("sessionStorage", `holdfast.responses.${t}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+	constructor(e) {
+		R(this, K), C(this, "entries", d(null)), C(this, "drafts", d(new Map())), z(this, G, void 0), V(G, this, new x("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,7 +164,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await m("GET /v1/responses/entries", {});
+		let e = await A("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
@@ -173,8 +173,8 @@ var U = 6, W = (e) => JSON.stringify(e && [
 			let r = W(this.entry(e)?.wording ?? null);
 			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof y && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
-			await w(j(r));
+			if (!(e instanceof M && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
+			await T(O(r));
 		}
 	}
 };
@@ -185,10 +185,10 @@ async function J(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? m("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? A("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : m("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : A("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -203,8 +203,8 @@ async function J(e, t) {
 }
 // src/admin/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof y)) throw e;
-	return e.code === "malformed_field" ? O(e.message) : r(e.details);
+	if (!(e instanceof M)) throw e;
+	return e.code === "malformed_field" ? b(e.message) : n(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,12 +214,12 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: E.value?.units.map(({ unit: e }) => e) ?? [],
+	units: o.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !_.value) return N("units.needed");
+	if (a && !a.units?.length && !l.value) return N("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
 	if (t === "") return N("name.taken", { name: o });
@@ -230,103 +230,103 @@ async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
 function te(e) {
-	let { library: n, name: r, open: s, saved: c } = e, [l, u] = [n.entry(r), n.drafts.value.get(r)], d = u ?? {
+	let { library: n, name: r, open: i, saved: o } = e, [s, l] = [n.entry(r), n.drafts.value.get(r)], u = l ?? {
 		name: r,
-		wording: l?.wording ?? Z(),
-		from: l?.wording ?? null
-	}, [f, p, m] = [
-		i(""),
-		i(!1),
-		i(!1)
+		wording: s?.wording ?? Z(),
+		from: s?.wording ?? null
+	}, [d, f, m] = [
+		w(""),
+		w(!1),
+		w(!1)
 	], h = (e) => {
-		f.value = "", c.value = null, n.keep(r, e);
-	}, _ = async (t) => {
-		p.value ||= (p.value = !0, f.value = await Q(e, d, t).catch(Y), !1);
-	}, v = () => {
-		m.value && _(null), m.value = !m.value;
-	}, y = l?.editable === !1;
-	return a("form", {
-		"aria-busy": p,
+		d.value = "", o.value = null, n.keep(r, e);
+	}, g = async (t) => {
+		f.value ||= (f.value = !0, d.value = await Q(e, u, t).catch(Y), !1);
+	}, _ = () => {
+		m.value && g(null), m.value = !m.value;
+	}, v = s?.editable === !1;
+	return t("form", {
+		"aria-busy": f,
 		onSubmit: (e) => {
-			e.preventDefault(), _(X(d.wording));
+			e.preventDefault(), g(X(u.wording));
 		},
 		children: [
-			a("div", {
+			t("div", {
 				class: "row",
 				children: [
-					a("h2", {
+					t("h2", {
 						class: "grow cut",
 						dir: "auto",
 						children: r || N("new")
 					}),
-					l?.has_content && a("span", {
+					s?.has_content && t("span", {
 						class: "chip",
-						children: [a(k, {}), N("content")]
+						children: [t(j, {}), N("content")]
 					}),
-					l?.file && a("span", {
+					s?.file && t("span", {
 						class: "chip",
-						children: [a(o, {}), l.file]
+						children: [t(ee, {}), s.file]
 					}),
-					a(t, {
+					t(p, {
 						bare: !0,
-						icon: g,
+						icon: c,
 						iconLabel: N("back"),
 						onClick: () => {
-							s.value = null;
+							i.value = null;
 						}
 					})
 				]
 			}),
-			a("fieldset", {
-				disabled: y || p.value,
-				children: [r === "" && a(T, {
+			t("fieldset", {
+				disabled: v || f.value,
+				children: [r === "" && t(a, {
 					label: N("name"),
 					required: !0,
-					value: d.name,
+					value: u.name,
 					onInput: ({ currentTarget: e }) => h({
-						...d,
+						...u,
 						name: e.value
 					})
-				}), a(F, {
-					wording: d.wording,
+				}), t(F, {
+					wording: u.wording,
 					onChange: (e) => h({
-						...d,
+						...u,
 						wording: {
-							...d.wording,
+							...u.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			f.value && a("p", {
+			d.value && t("p", {
 				class: "refusal",
 				role: "alert",
-				children: f
+				children: d
 			}),
-			y ? a("p", {
+			v ? t("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : a("div", {
+			}) : t("div", {
 				class: "row wraps",
 				children: [
-					a(t, {
+					t(p, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					u && a(t, {
+					l && t(p, {
 						bare: !0,
 						onClick: () => h(null),
 						children: N("discard")
 					}),
-					a("span", {
+					t("span", {
 						class: "grow soft",
 						role: "status",
-						children: c.value === r && N("saved")
+						children: o.value === r && N("saved")
 					}),
-					l && a(t, {
+					s && t(p, {
 						bare: !m.value,
-						onClick: v,
+						onClick: _,
 						children: N(m.value ? "delete.sure" : "delete")
 					})
 				]
@@ -335,64 +335,64 @@ function te(e) {
 	});
 }
 function ne({ who: e }) {
-	let t = u(() => new q(e.agent), []), r = i([...t.drafts.peek().keys()].at(-1) ?? null), o = i(null), s = i(""), c = async () => {
-		await d(), s.value = await t.load().then(() => "", Y);
-	}, l = u(() => new b(e, {
-		store: new v("sessionStorage", "holdfast.responses."),
+	let n = m(() => new q(e.agent), []), r = w([...n.drafts.peek().keys()].at(-1) ?? null), i = w(null), a = w(""), o = async () => {
+		await f(), a.value = await n.load().then(() => "", Y);
+	}, c = m(() => new g(e, {
+		store: new x("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void c()
+		onConnect: () => void o()
 	}), []);
-	n(() => (l.start(), () => l.stop()), []);
-	let f = t.entries.value;
-	return a(x, {
+	s(() => (c.start(), () => c.stop()), []);
+	let l = n.entries.value;
+	return t(v, {
 		page: "responses",
-		socket: l,
-		status: f && a("span", { children: N("version", { version: f.version }) }),
-		children: a("main", {
+		socket: c,
+		status: l && t("span", { children: N("version", { version: l.version }) }),
+		children: t("main", {
 			class: `library ${r.value === null ? "" : "edits"}`,
 			children: [
-				a("h1", {
+				t("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				f ? a(ae, {
-					library: t,
+				l ? t(ae, {
+					library: n,
 					open: r
-				}) : a("p", {
+				}) : t("p", {
 					class: "empty",
 					role: "alert",
-					children: s
+					children: a
 				}),
-				a("div", {
+				t("div", {
 					class: "leaf",
-					children: f && (r.value === null ? a("p", {
+					children: l && (r.value === null ? t("p", {
 						class: "empty",
 						children: N("choose")
-					}) : a(te, {
-						library: t,
+					}) : t(te, {
+						library: n,
 						name: r.value,
 						open: r,
-						saved: o
+						saved: i
 					}, r.value))
 				})
 			]
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => S([
+var re = ({ name: e, wording: t }) => y([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
 function ae({ library: e, open: n }) {
-	let r = i(""), o = S(r.value), s = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(o)).sort(ie);
-	return a("div", {
+	let r = w(""), i = y(r.value), a = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(i)).sort(ie);
+	return t("div", {
 		class: "entries",
 		children: [
-			a("div", {
+			t("div", {
 				class: "row",
-				children: [a("input", {
+				children: [t("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
@@ -400,55 +400,55 @@ function ae({ library: e, open: n }) {
 					onInput: ({ currentTarget: e }) => {
 						r.value = e.value;
 					}
-				}), a(t, {
-					icon: ee,
+				}), t(p, {
+					icon: E,
 					onClick: () => {
 						n.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			s.length === 0 && a("p", {
+			a.length === 0 && t("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			a("ul", { children: s.map(({ name: t, wording: r }) => a("li", { children: a("button", {
+			t("ul", { children: a.map(({ name: r, wording: i }) => t("li", { children: t("button", {
 				type: "button",
-				"aria-current": n.value === t || void 0,
+				"aria-current": n.value === r || void 0,
 				onClick: () => {
-					n.value = t;
+					n.value = r;
 				},
-				children: [a("span", {
+				children: [t("span", {
 					class: "row",
 					children: [
-						a("b", {
+						t("b", {
 							class: "cut",
 							dir: "auto",
-							children: t
+							children: r
 						}),
-						r.shortcut && a("kbd", { children: ["/", r.shortcut] }),
-						a("span", { class: "grow" }),
-						a("span", {
+						i.shortcut && t("kbd", { children: ["/", i.shortcut] }),
+						t("span", { class: "grow" }),
+						t("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(t) ? N("unsaved") : r.category
+							children: e.drafts.value.has(r) ? N("unsaved") : i.category
 						})
 					]
-				}), a("span", {
+				}), t("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
+					children: i.text[""] ?? i.text.en ?? Object.values(i.text)[0]
 				})]
-			}) }, t)) })
+			}) }, r)) })
 		]
 	});
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await p(navigator.languages, A), $ && s(a(
+await e(navigator.languages, S), $ && k(t(
 	// src/admin/responses/Responses.tsx
 	function() {
-		let e = c.value;
-		return e ? a(ne, { who: e }, e.agent) : a(D, {});
+		let e = h.value;
+		return e ? t(ne, { who: e }, e.agent) : t(D, {});
 	},
 	{}
 ), $);

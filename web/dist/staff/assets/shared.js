@@ -32,33 +32,33 @@ function S(e) {
 function C(e, t) {
 	this.props = e, this.context = t, this.__g = 0;
 }
-function w(e, t) {
+function ee(e, t) {
 	if (t != null) {
 		for (var n; t < e.__k.length; t++) if ((n = e.__k[t]) && n.__e) return n.__e;
 		if (typeof e.type != "function" || e.props.__P) return null;
 	}
-	return e.__ && w(e.__, e.__i + 1);
+	return e.__ && ee(e.__, e.__i + 1);
 }
-function T(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(E);
+function w(t) {
+	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(T);
 }
-function E() {
+function T() {
 	try {
-		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), ae(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || w(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, k(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), se(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, D(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
-		(a = r.length) && (i || queueMicrotask)(E);
+		(a = r.length) && (i || queueMicrotask)(T);
 	}
 }
-function ee(e, t, n, r, i, a, o, s, c, l, u) {
+function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, f, h, _, v, y, b, x = r.__k || m;
-	for (g(t) || (t = [t]), c = te(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = ae(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && A(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = D(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
+	for (g(t) || (t = [t]), c = ne(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = se(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && O(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
 	return n.__e = v, c;
 }
-function te(e, t, n, r, i) {
+function ne(e, t, n, r, i) {
 	var a, o, s, c, l, u, d, p, m, h = n.length, _ = h, v = 0, y = 0, b = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = b[a] = x(null, o) : g(o) ? o = b[a] = x(S, { children: o }) : o.constructor === f && o.__b ? o = b[a] = x(o.type, o.props, o.key, o.ref, o.__v) : b[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = ne(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > h ? v-- : i < h && v++), typeof o.type != "function" && (o.__u |= 4))) : b[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = b[a] = x(null, o) : g(o) ? o = b[a] = x(S, { children: o }) : o.constructor === f && o.__b ? o = b[a] = x(o.type, o.props, o.key, o.ref, o.__v) : b[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = re(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > h ? v-- : i < h && v++), typeof o.type != "function" && (o.__u |= 4))) : b[a] = null;
 	if (y) {
 		for (u = [], d = [], a = 0; a < i; a++) if ((o = b[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,21 +66,21 @@ function te(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) d[a] && (d[a] == v ? v-- : b[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = w(s)), le(s, s));
+	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), de(s, s));
 	return r;
 }
-function D(e, t, n, r) {
+function E(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = D(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
 		return t;
 	}
-	for (t && !t.parentNode && (t = w(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
+	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function ne(e, t, n, r) {
+function re(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function ne(e, t, n, r) {
 	}
 	return -1;
 }
-function re(e, t, n) {
+function ie(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function ie(e, t, n, r, i) {
+function ae(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ie(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || ie(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = O(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = oe(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function ie(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function O(t) {
+function oe(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function O(t) {
 		}
 	};
 }
-function ae(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, g, _, b, x, T, E, te, D, ne, re, ie, O, ae, k, A, j = n.type;
+function se(t, n, r, i, a, o, s, c, l, u) {
+	var d, p, h, g, _, b, x, w, T, ne, E, re, ie, ae, oe, se, D, O, k = n.type;
 	if (n.constructor !== f) return null;
-	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = oe(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
-	e: if (typeof j == "function") {
+	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = ce(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
+	e: if (typeof k == "function") {
 		h = s.length;
 		try {
-			if (T = n.props, E = (d = j.prototype) && d.render, te = (d = j.contextType) && i[d.__c], D = d ? te ? te.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (E ? n.__c = g = new j(T, D) : (n.__c = g = new C(T, D), g.constructor = j, g.render = ue), te && te.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), E && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, j.getDerivedStateFromProps(T, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
-				if (T !== _ && E && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(T, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(T, g.__s, D)) {
-					n.__v != r.__v && (g.props = T, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
+			if (w = n.props, T = (d = k.prototype) && d.render, ne = (d = k.contextType) && i[d.__c], E = d ? ne ? ne.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new k(w, E) : (n.__c = g = new C(w, E), g.constructor = k, g.render = fe), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), k.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, k.getDerivedStateFromProps(w, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== _ && T && !k.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
+					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
-					}), m.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = w(r);
+					}), m.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(T, g.__s, D), E && g.componentDidUpdate && g.__h.push(function() {
+				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(_, b, x);
 				});
-			} else E && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), E && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = D, g.props = T, g.__P = t, g.__g &= -5, ne = e.__r, re = E ? 1 : 25;
+			} else T && !k.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
 			do
-				g.__g &= -9, ne && ne(n), d = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --re);
-			E && (m.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = v({}, i, g.getChildContext())), E && r.__c && g.getSnapshotBeforeUpdate && (x = g.getSnapshotBeforeUpdate(_, b)), ie = d && d.type === S && d.key == null ? d.props.children : d, T.__P && (d = c, a = (t = T.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && le(e, e);
-			}), r.__k = null), c = r.__k && w(r, 0)), c = ee(t, ie, n, r, i, a, o, s, c, l, u), T.__P && (n.__e = null, c = d), n.__u &= -161, p && p.some(y), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, re && re(n), d = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --ie);
+			T && (m.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = v({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (x = g.getSnapshotBeforeUpdate(_, b)), ae = d && d.type === S && d.key == null ? d.props.children : d, w.__P && (d = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && de(e, e);
+			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = d), n.__u &= -161, p && p.some(y), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
-						for (; k < o.length; k++) if (A = o[k]) {
-							if (o[k] = null, O) {
-								if (A == ae) break;
+						for (~(D = o.indexOf(c || void 0)) || (D = o.length); (O = o[D - 1]) && O.nodeType == 8;) D--;
+						for (; D < o.length; D++) if (O = o[D]) {
+							if (o[D] = null, oe) {
+								if (O == se) break;
 							} else {
-								if (A.nodeType != 8) break;
-								A.data.startsWith("$s") && (ae = oe(O = A));
+								if (O.nodeType != 8) break;
+								O.data.startsWith("$s") && (se = ce(oe = O));
 							}
 						}
 					}
-					if (!O) {
+					if (!oe) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						O = c;
+						oe = c;
 					}
-					(d = oe(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = d) : n.__e = c, c &&= c.nextSibling;
+					(d = ce(oe = n.__c.__z || (n.__c.__z = oe))) ? (n.__e = oe, c = d) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(y);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || se(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
+			}), t && t.then || le(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = ue(r.__e, n, r, i, a, o, s, l, u, t);
 	return (d = e.diffed) && d(n), c;
 }
-function oe(e, t) {
+function ce(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function oe(e, t) {
 		t && t.push(e);
 	}
 }
-function se(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
+function le(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(le));
 }
-function k(t, n, r) {
-	for (var i = 0; i < r.length;) A(r[i++], r[i++], r[i++]);
+function D(t, n, r) {
+	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,36 +198,36 @@ function k(t, n, r) {
 		}
 	});
 }
-function ce(t, n, r, i, a, o, s, c, l, u) {
-	var d, f, m, g, v, b, x, S, C = r.props || p, T = n.props, E = n.type;
-	if (E == "svg" ? a = "http://www.w3.org/2000/svg" : E == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
-		for (d = 0; d < o.length; d++) if ((v = o[d]) && (E ? v.localName == E : v.nodeType == 3)) {
+function ue(t, n, r, i, a, o, s, c, l, u) {
+	var d, f, m, g, v, b, x, S, C = r.props || p, w = n.props, T = n.type;
+	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
+		for (d = 0; d < o.length; d++) if ((v = o[d]) && (T ? v.localName == T : v.nodeType == 3)) {
 			t = v, o[d] = null;
 			break;
 		}
 	}
 	if (!t) {
-		if (S = u.ownerDocument || document, !E) return S.createTextNode(T);
-		t = S.createElementNS(a, E, T.is ? T : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
+		if (S = u.ownerDocument || document, !T) return S.createTextNode(w);
+		t = S.createElementNS(a, T, w.is ? w : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
 	}
-	if (E) {
-		if (u = E == "template" && t.content || t, o = E == "textarea" && T.defaultValue != null ? null : o && _.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(v = t.attributes[d]).name] = v.value;
-		for (d in C) v = C[d], d == "dangerouslySetInnerHTML" ? m = v : d == "children" || d in T || d == "value" && "defaultValue" in T || d == "checked" && "defaultChecked" in T || ie(t, d, null, v, a);
-		for (d in T) v = T[d], d == "children" ? g = v : d == "dangerouslySetInnerHTML" ? f = v : d == "value" ? b = v : d == "checked" ? x = v : c && typeof v != "function" || C[d] === v || ie(t, d, v, C[d], a);
-		f ? (c || m && (f.__html == m.__html || f.__html == t.innerHTML) || (t.innerHTML = f.__html), n.__k = []) : (m && (t.textContent = ""), (E == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && h.test(E)) && (a = "http://www.w3.org/1999/xhtml"), ee(u, g, n, r, i, a, o, s, o ? o[0] : r.__k && w(r, 0), c, l), o && o.some(y)), c && E != "textarea" || (d = "value", E == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (E != "progress" || b) || ie(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, C[d], a));
-	} else C === T || c && t.data == T || (t.data = T);
+	if (T) {
+		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && _.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(v = t.attributes[d]).name] = v.value;
+		for (d in C) v = C[d], d == "dangerouslySetInnerHTML" ? m = v : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ae(t, d, null, v, a);
+		for (d in w) v = w[d], d == "children" ? g = v : d == "dangerouslySetInnerHTML" ? f = v : d == "value" ? b = v : d == "checked" ? x = v : c && typeof v != "function" || C[d] === v || ae(t, d, v, C[d], a);
+		f ? (c || m && (f.__html == m.__html || f.__html == t.innerHTML) || (t.innerHTML = f.__html), n.__k = []) : (m && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && h.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, g, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(y)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ae(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ae(t, d, x, C[d], a));
+	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function A(t, n, r, i) {
+function O(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function le(t, n, r) {
+function de(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || A(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,24 +235,24 @@ function le(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && de(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = ce(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function ue(e, t, n) {
+function fe(e, t, n) {
 	return this.constructor(e, n);
 }
-function j(t, n) {
+function k(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], ae(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), k(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], se(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), D(a, n.__k, o), n.__k.props.children = null;
 }
-function de(e) {
+function pe(e) {
 	function t(e) {
 		var n, r;
 		return this.getChildContext || (n = new Set(), (r = {})[t.__c] = this, this.getChildContext = function() {
 			return r;
 		}, this.shouldComponentUpdate = function(e) {
 			this.props.value != e.value && n.forEach(function(e) {
-				e.__g |= 4, T(e);
+				e.__g |= 4, w(e);
 			});
 		}, this.sub = function(e) {
 			n.add(e);
@@ -280,14 +280,14 @@ e = { __e: function(e, t, n, r) {
 	return e != null && e.constructor === f;
 }, C.prototype.setState = function(e, t) {
 	var n = this.__s;
-	n && n != this.state || (n = this.__s = v({}, this.state)), typeof e == "function" && (e = e(v({}, n), this.props)), e && (v(n, e), this.__v && (t && this.__k.push(t), T(this)));
+	n && n != this.state || (n = this.__s = v({}, this.state)), typeof e == "function" && (e = e(v({}, n), this.props)), e && (v(n, e), this.__v && (t && this.__k.push(t), w(this)));
 }, C.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), T(this));
+	this.__v && (this.__g |= 4, e && this.__h.push(e), w(this));
 }, C.prototype.render = S, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {}, d = 0;
 // src/i18n/customer/en.ts
-var fe = {
+var me = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -384,30 +384,30 @@ var fe = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, pe, M, me, he = Object.is, ge = 0, _e = [], et = [], N = e, tt = N.__r, nt = N.diffed, rt = N.__c, it = N.unmount;
-function at(e) {
-	var t = pe++;
-	N.__h && N.__h(M, t, ge || e), ge = 0;
-	var n = M.__H || (M.__H = {
+}, he, A, ge, _e = Object.is, et = 0, tt = [], nt = [], j = e, rt = j.__r, it = j.diffed, at = j.__c, ot = j.unmount;
+function st(e) {
+	var t = he++;
+	j.__h && j.__h(A, t, et || e), et = 0;
+	var n = A.__H || (A.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function ot(e) {
-	return ge = 1, st(on, e);
+function ct(e) {
+	return et = 1, lt(sn, e);
 }
-function st(e, t, n) {
-	var r, i = at(2);
-	return i.t = e, i.__c || (i.__ = [n ? n(t) : on(void 0, t), function(e) {
+function lt(e, t, n) {
+	var r, i = st(2);
+	return i.t = e, i.__c || (i.__ = [n ? n(t) : sn(void 0, t), function(e) {
 		var t = (i.__N || i.__)[0], n = i.t(t, e);
-		he(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
-	}], i.__c = M, M.__f || (M.__f = !0, M.shouldComponentUpdate = (r = M.shouldComponentUpdate, function(e, t, n) {
+		_e(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
+	}], i.__c = A, A.__f || (A.__f = !0, A.shouldComponentUpdate = (r = A.shouldComponentUpdate, function(e, t, n) {
 		var i = this.__H;
 		if (!i) return !0;
 		var a = !1, o = this.props != e;
 		if (i.__.some(function(e) {
-			e.__N && (a = !0, he(e.__[0], e.__N[0]) || (o = !0));
+			e.__N && (a = !0, _e(e.__[0], e.__N[0]) || (o = !0));
 		}), r) {
 			var s = r.call(this, e, t, n);
 			return a ? s || o : s;
@@ -415,90 +415,90 @@ function st(e, t, n) {
 		return !a || o;
 	}))), i.__;
 }
-function ct(e, t) {
-	var n = at(3);
-	!N.__s && an(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, M.__H.__h.push(n));
+function M(e, t) {
+	var n = st(3);
+	!j.__s && on(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
 }
-function lt(e, t) {
-	var n = at(4);
-	!N.__s && an(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, M.__h.push(n));
+function ut(e, t) {
+	var n = st(4);
+	!j.__s && on(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
 }
-function ut(e) {
-	return ge = 5, dt(function() {
+function dt(e) {
+	return et = 5, ft(function() {
 		return { current: e };
 	}, []);
 }
-function dt(e, t) {
-	var n = at(7);
-	return an(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
-}
 function ft(e, t) {
-	return ge = 8, dt(function() {
+	var n = st(7);
+	return on(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+}
+function pt(e, t) {
+	return et = 8, ft(function() {
 		return e;
 	}, t);
 }
-function pt(e) {
-	var t = M.context[e.__c], n = at(9);
-	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(M)), t.props.value) : e.__;
+function mt(e) {
+	var t = A.context[e.__c], n = st(9);
+	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(A)), t.props.value) : e.__;
 }
-function mt() {
-	for (var e = at(11), t = M.__v; !e.__;) {
+function ht() {
+	for (var e = st(11), t = A.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function ht(e) {
+function gt(e) {
 	for (var t, n = [], r = function() {
 		try {
-			nn(t);
+			rn(t);
 		} catch (r) {
-			e ? N.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = et.shift();) r();
-	et = n;
+	}; t = nt.shift();) r();
+	nt = n;
 }
-function gt() {
+function _t() {
 	var e;
 	do
-		for (ht(1); e = _e.shift();) {
+		for (gt(1); e = tt.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(nn), t.__h.some(rn), t.__h = [];
+				t.__h.some(rn), t.__h.some(an), t.__h = [];
 			} catch (n) {
-				t.__h = [], N.__e(n, e.__v);
+				t.__h = [], j.__e(n, e.__v);
 			}
 		}
-	while (et.length);
+	while (nt.length);
 }
-N.__k = ht, N.__r = function(e) {
-	tt && tt(e);
+j.__k = gt, j.__r = function(e) {
+	rt && rt(e);
 	var t = e.__c, n = t.__H;
-	n && (M == t ? t.__h = [] : (n.__h.some(nn), n.__h.some(rn)), n.__h = [], n.__.some(function(e) {
+	n && (A == t ? t.__h = [] : (n.__h.some(rn), n.__h.some(an)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), M = t, pe = 0;
-}, N.diffed = function(e) {
-	nt && nt(e);
+	})), A = t, he = 0;
+}, j.diffed = function(e) {
+	it && it(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && tn(_e.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && nn(tt.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), M = null;
-}, N.__c = function(e, t) {
+	})), A = null;
+}, j.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(nn), e.__h = e.__h.filter(function(e) {
-				return !e.__ || rn(e);
+			e.__h.some(rn), e.__h = e.__h.filter(function(e) {
+				return !e.__ || an(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), rt && rt(e, t);
-}, N.unmount = function(e) {
-	it && it(e);
+	}), at && at(e, t);
+}, j.unmount = function(e) {
+	ot && ot(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -507,55 +507,55 @@ N.__k = ht, N.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, tn(et.push(r));
-			} else nn(r);
+				r.__P = n, nn(nt.push(r));
+			} else rn(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && N.__e(t, r.__v));
+	}), r.__H = void 0, t && j.__e(t, r.__v));
 };
-var _t = typeof requestAnimationFrame == "function";
-function en(e) {
-	var t = function() {
-		clearTimeout(n), _t && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = _t && requestAnimationFrame(t);
-}
+var en = typeof requestAnimationFrame == "function";
 function tn(e) {
-	e != 1 && me == N.requestAnimationFrame || ((me = N.requestAnimationFrame) || en)(gt);
+	var t = function() {
+		clearTimeout(n), en && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = en && requestAnimationFrame(t);
 }
 function nn(e) {
+	e != 1 && ge == j.requestAnimationFrame || ((ge = j.requestAnimationFrame) || tn)(_t);
+}
+function rn(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function rn(e) {
+function an(e) {
 	e.__c = e.__();
 }
-function an(e, t) {
+function on(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !he(t, e[n]);
+		return !_e(t, e[n]);
 	});
 }
-function on(e, t) {
+function sn(e, t) {
 	return typeof t == "function" ? t(e) : t;
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var sn = Symbol.for("preact-signals");
-function cn() {
-	if (F > 1) F--;
+var cn = Symbol.for("preact-signals");
+function ln() {
+	if (P > 1) P--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = gn;
-			for (gn = void 0; e !== void 0;) {
+			var e = _n;
+			for (_n = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); fn !== void 0;) {
-			var n = fn;
-			for (fn = void 0, pn++; n !== void 0;) {
+		})(); pn !== void 0;) {
+			var n = pn;
+			for (pn = void 0, mn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && tr(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && nr(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -563,118 +563,118 @@ function cn() {
 				n = r;
 			}
 		}
-		if (pn = 0, F--, t) throw e;
+		if (mn = 0, P--, t) throw e;
 	}
 }
-function ln(e) {
-	if (F > 0) return e();
-	hn = ++mn, F++;
+function un(e) {
+	if (P > 0) return e();
+	gn = ++hn, P++;
 	try {
 		return e();
 	} finally {
-		cn();
+		ln();
 	}
 }
-var un, P = void 0;
-function dn(e) {
-	var t = P, n = un;
-	un = P = void 0;
+var dn, N = void 0;
+function fn(e) {
+	var t = N, n = dn;
+	dn = N = void 0;
 	try {
 		return e();
 	} finally {
-		P = t, un = n;
+		N = t, dn = n;
 	}
 }
-var fn = void 0, F = 0, pn = 0, mn = 0, hn = 0, gn = void 0, _n = 0;
-function er(e) {
-	if (P !== void 0) {
+var pn = void 0, P = 0, mn = 0, hn = 0, gn = 0, _n = void 0, er = 0;
+function tr(e) {
+	if (N !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== P) return t = {
+		if (t === void 0 || t.t !== N) return t = {
 			i: 0,
 			S: e,
-			p: P.s,
+			p: N.s,
 			n: void 0,
-			t: P,
+			t: N,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
+		}, N.s !== void 0 && (N.s.n = t), N.s = t, e.n = t, 32 & N.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = N.s, t.n = void 0, N.s.n = t, N.s = t), t;
 	}
 }
-function I(e, t) {
+function F(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-I.prototype.brand = sn, I.prototype.h = function() {
+F.prototype.brand = cn, F.prototype.h = function() {
 	return !0;
-}, I.prototype.S = function(e) {
+}, F.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? dn(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? fn(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, I.prototype.U = function(e) {
+}, F.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && dn(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && fn(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, I.prototype.subscribe = function(e) {
+}, F.prototype.subscribe = function(e) {
 	var t = this;
-	return ur(function() {
+	return dr(function() {
 		var n = t.value;
-		dn(function() {
+		fn(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, I.prototype.valueOf = function() {
+}, F.prototype.valueOf = function() {
 	return this.value;
-}, I.prototype.toString = function() {
+}, F.prototype.toString = function() {
 	return this.value + "";
-}, I.prototype.toJSON = function() {
+}, F.prototype.toJSON = function() {
 	return this.value;
-}, I.prototype.peek = function() {
+}, F.prototype.peek = function() {
 	var e = this;
-	return dn(function() {
+	return fn(function() {
 		return e.value;
 	});
-}, Object.defineProperty(I.prototype, "value", {
+}, Object.defineProperty(F.prototype, "value", {
 	get: function() {
-		var e = er(this);
+		var e = tr(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (pn > 100) throw Error("Cycle detected");
+			if (mn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				F !== 0 && pn === 0 && e.l !== hn && (e.l = hn, gn = {
+				P !== 0 && mn === 0 && e.l !== gn && (e.l = gn, _n = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: gn
+					o: _n
 				});
 			}
-			this.v = e, this.i++, _n++, F++;
+			this.v = e, this.i++, er++, P++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				cn();
+				ln();
 			}
 		}
 	}
 });
-function L(e, t) {
-	return new I(e, t);
+function I(e, t) {
+	return new F(e, t);
 }
-function tr(e) {
+function nr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function nr(e) {
+function rr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -683,86 +683,86 @@ function nr(e) {
 		}
 	}
 }
-function rr(e) {
+function ir(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function ir(e, t) {
-	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = _n - 1, this.f = 4;
+function ar(e, t) {
+	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = er - 1, this.f = 4;
 }
-ir.prototype = new I(), ir.prototype.h = function() {
+ar.prototype = new F(), ar.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === _n)) return !0;
-	if (this.g = _n, this.f |= 1, this.i > 0 && !tr(this)) return this.f &= -2, !0;
-	var e = P;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === er)) return !0;
+	if (this.g = er, this.f |= 1, this.i > 0 && !nr(this)) return this.f &= -2, !0;
+	var e = N;
 	try {
-		nr(this), P = this;
+		rr(this), N = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return P = e, rr(this), this.f &= -2, !0;
-}, ir.prototype.S = function(e) {
+	return N = e, ir(this), this.f &= -2, !0;
+}, ar.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	I.prototype.S.call(this, e);
-}, ir.prototype.U = function(e) {
-	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
+	F.prototype.S.call(this, e);
+}, ar.prototype.U = function(e) {
+	if (this.t !== void 0 && (F.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, ir.prototype.N = function() {
+}, ar.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(ir.prototype, "value", { get: function() {
+}, Object.defineProperty(ar.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = er(this);
+	var e = tr(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function ar(e, t) {
-	return new ir(e, t);
+function or(e, t) {
+	return new ar(e, t);
 }
-function or(e) {
+function sr(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		F++;
-		var n = P;
-		P = void 0;
+		P++;
+		var n = N;
+		N = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, sr(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, cr(e), t;
 		} finally {
-			P = n, cn();
+			N = n, ln();
 		}
 	}
 }
-function sr(e) {
-	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, or(e);
-}
 function cr(e) {
-	if (P !== this) throw Error("Out-of-order effect");
-	rr(this), P = e, this.f &= -2;
+	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
+	e.s = void 0, sr(e);
+}
+function lr(e) {
+	if (N !== this) throw Error("Out-of-order effect");
+	ir(this), N = e, this.f &= -2;
 	try {
-		8 & this.f && sr(this);
+		8 & this.f && cr(this);
 	} finally {
-		cn();
+		ln();
 	}
 }
-function lr(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, un && un.push(this);
+function ur(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, dn && dn.push(this);
 }
-lr.prototype.c = function() {
+ur.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -771,20 +771,20 @@ lr.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, lr.prototype.S = function() {
+}, ur.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, or(this), nr(this), F++;
-	var e = P;
-	return P = this, cr.bind(this, e);
-}, lr.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = fn, fn = this);
-}, lr.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || sr(this);
-}, lr.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, sr(this), rr(this), P++;
+	var e = N;
+	return N = this, lr.bind(this, e);
+}, ur.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = pn, pn = this);
+}, ur.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || cr(this);
+}, ur.prototype.dispose = function() {
 	this.d();
 };
-function ur(e, t) {
-	var n = new lr(e, t);
+function dr(e, t) {
+	var n = new ur(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -794,35 +794,35 @@ function ur(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var dr, fr, pr, mr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, hr = [], gr = [];
-ur(function() {
-	dr = this.N;
+var fr, pr, mr, hr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, gr = [], _r = [];
+dr(function() {
+	fr = this.N;
 })();
-function _r(t, n) {
+function ei(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ei(e) {
-	if (pr) {
-		var t = pr;
-		pr = void 0, t();
-	}
-	pr = e && e.S();
-}
 function ti(e) {
-	var t = this, r = e.data, i = R(r);
+	if (mr) {
+		var t = mr;
+		mr = void 0, t();
+	}
+	mr = e && e.S();
+}
+function ni(e) {
+	var t = this, r = e.data, i = L(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = dt(function() {
+	var a = ft(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = ar(function() {
+		var a = or(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = ar(function() {
+		}), o = or(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = ur(function() {
-			if (this.N = ci, o.value) {
+		}), s = dr(function() {
+			if (this.N = li, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -833,14 +833,14 @@ function ti(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
+ni.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 	constructor: {
 		configurable: !0,
 		value: b(S, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ti
+		value: ni
 	},
 	props: {
 		configurable: !0,
@@ -855,35 +855,35 @@ ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), _r("__b", function(e, t) {
-	if (ei(), fr = void 0, typeof t.type == "string") {
+}), ei("__b", function(e, t) {
+	if (ti(), pr = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof F && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), _r("__r", function(e, t) {
+}), ei("__r", function(e, t) {
 	if (e(t), t.type !== S) {
-		ei();
+		ti();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return ur(function() {
+			return dr(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				mr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				hr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), fr = r, ei(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), pr = r, ti(n);
 	}
-}), _r("__e", function(e, t, n, r) {
-	ei(), fr = void 0, e(t, n, r);
-}), _r("diffed", function(e, t) {
-	ei(), fr = void 0;
+}), ei("__e", function(e, t, n, r) {
+	ti(), pr = void 0, e(t, n, r);
+}), ei("diffed", function(e, t) {
+	ti(), pr = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -893,25 +893,25 @@ ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ni(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ri(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ni(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
+function ri(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = I(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: ur(function() {
-			this.N = ci;
+		d: dr(function() {
+			this.N = li;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-_r("unmount", function(e, t) {
+ei("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -941,9 +941,9 @@ _r("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), _r("__k", function(e) {
-	return dn(e);
-}), _r("__h", function(e, t, n, r) {
+}), ei("__k", function(e) {
+	return fn(e);
+}), ei("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), C.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -957,59 +957,59 @@ _r("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function R(e, t) {
-	return dt(function() {
-		return L(e, t);
+function L(e, t) {
+	return ft(function() {
+		return I(e, t);
 	}, []);
 }
-var ri = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var ii = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, ii = function(e) {
+}, ai = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function ai() {
-	ln(function() {
-		for (var e; e = hr.shift();) dr.call(e);
-	});
-}
 function oi() {
-	hr.push(this) === 1 && (e.requestAnimationFrame || ri)(ai);
+	un(function() {
+		for (var e; e = gr.shift();) fr.call(e);
+	});
 }
 function si() {
-	ln(function() {
-		for (var e; e = gr.shift();) dr.call(e);
-	});
+	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(oi);
 }
 function ci() {
-	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(si);
+	un(function() {
+		for (var e; e = _r.shift();) fr.call(e);
+	});
 }
-function li(e, t) {
-	var n = ut(e);
+function li() {
+	_r.push(this) === 1 && (e.requestAnimationFrame || ai)(ci);
+}
+function ui(e, t) {
+	var n = dt(e);
 	n.current = e;
-	var r = fr;
-	ct(function() {
-		return ur(function() {
-			if (this.N = oi, !(r && 8 & r.__$f)) return n.current();
+	var r = pr;
+	M(function() {
+		return dr(function() {
+			if (this.N = si, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/i18n/translate.ts
-var z = L("en"), ui = [
+var R = I("en"), di = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], di = [], fi = (e) => `⁨${e}⁩`;
-function pi(e, t = {}) {
-	let n = L({
+], fi = [], pi = (e) => `⁨${e}⁩`;
+function mi(e, t = {}) {
+	let n = I({
 		code: "en",
 		texts: e
 	});
-	return di.push(async (r) => {
+	return fi.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1025,37 +1025,37 @@ function pi(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? mi(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? hi(o, i, r) : String(o), r, i);
 	};
 }
-function mi(e, t, { count: n = 0 }) {
+function hi(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function hi(e, t) {
+function gi(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function gi(e, t) {
-	let n = hi(e, t);
+async function _i(e, t) {
+	let n = gi(e, t);
 	try {
-		await Promise.all(di.map((e) => e(n)));
+		await Promise.all(fi.map((e) => e(n)));
 	} catch {
-		await Promise.all(di.map((e) => e("en")));
+		await Promise.all(fi.map((e) => e("en")));
 	}
-	z.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = z.value, document.documentElement.dir = ui.includes(n) ? "rtl" : "ltr";
+	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = di.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var _i = (function() {
+var ea = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ea = function(e, t) {
+})(), ta = function(e, t) {
 	return new URL(e, t).href;
-}, ta = {}, na = {}, ra = function(e) {
+}, na = {}, ra = {}, ia = function(e) {
 	return e.pathname.endsWith(".css");
-}, ia = function(e, t, n) {
+}, aa = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1068,7 +1068,7 @@ var _i = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, B = function(e, t, n) {
+}, z = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1082,9 +1082,9 @@ var _i = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = ea(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ra(i);
-			return ia(ta, i.href, () => {
+			t = ta(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ia(i);
+			return aa(na, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1096,12 +1096,12 @@ var _i = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? na[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ra[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : _i, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete na[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ea, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ra[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (na[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ra[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1116,37 +1116,37 @@ var _i = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, aa = {
-	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
+}, oa = {
+	ar: () => z(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => z(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => z(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => z(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => z(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => z(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => z(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => z(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => z(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => z(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => z(() => import("./customer-zh.js"), [], import.meta.url)
 };
-[...Object.keys(aa)];
-var oa = pi(fe, aa), sa = [
+[...Object.keys(oa)];
+var sa = mi(me, oa), ca = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ca(e) {
+function la(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: sa[t] ?? "byte",
+		unit: ca[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(z.value, i).format(n);
+	return new Intl.NumberFormat(R.value, i).format(n);
 }
 // src/i18n/errors.ts
-var la = {
+var ua = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1171,67 +1171,67 @@ var la = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, ua = ({ code: e, limit: t = 0 }) => oa(e && la[e] || "refused.other", { size: ca(t) }), da = new Map();
-function fa(e, t) {
-	let n = `${z.value} ${e}`, r = da.get(n);
+}, da = ({ code: e, limit: t = 0 }) => sa(e && ua[e] || "refused.other", { size: la(t) }), fa = new Map();
+function pa(e, t) {
+	let n = `${R.value} ${e}`, r = fa.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(z.value, t);
-	return da.set(n, i), i;
+	let i = new Intl.DateTimeFormat(R.value, t);
+	return fa.set(n, i), i;
 }
-function pa(e) {
+function ma(e) {
 	try {
-		return new Intl.DisplayNames([z.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var ma = (e) => fa("time", {
+var ha = (e) => pa("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), ha = (e) => fa("clock", {
+}).format(new Date(e)), ga = (e) => pa("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), ga = (e) => fa("full", {
+}).format(new Date(e)), _a = (e) => pa("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function _a(e, t) {
+function eo(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function eo(e) {
-	let t = new Intl.RelativeTimeFormat(z.value, { numeric: "auto" }).format(e, "day");
-	return t.charAt(0).toLocaleUpperCase(z.value) + t.slice(1);
+function to(e) {
+	let t = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(e, "day");
+	return t.charAt(0).toLocaleUpperCase(R.value) + t.slice(1);
 }
-function to(e, t = Date.now()) {
-	let n = _a(e, t);
-	if (n === 0 || n === 1) return eo(-n);
+function no(e, t = Date.now()) {
+	let n = eo(e, t);
+	if (n === 0 || n === 1) return to(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return fa(r ? "day" : "year", r ? i : {
+	return pa(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function no(e, t = Date.now()) {
+function ro(e, t = Date.now()) {
 	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
 		day: "numeric",
 		month: "short"
 	};
-	return fa(n ? "short" : "shortYear", n ? r : {
+	return pa(n ? "short" : "shortYear", n ? r : {
 		...r,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function ro(e, t = Date.now()) {
-	let n = _a(t, e);
-	return n === 0 ? ma(e) : Math.abs(n) === 1 ? `${eo(n)} ${ma(e)}` : `${n > 0 && n < 7 ? fa("weekday", { weekday: "short" }).format(new Date(e)) : no(e, t)} ${ma(e)}`;
+function io(e, t = Date.now()) {
+	let n = eo(t, e);
+	return n === 0 ? ha(e) : Math.abs(n) === 1 ? `${to(n)} ${ha(e)}` : `${n > 0 && n < 7 ? pa("weekday", { weekday: "short" }).format(new Date(e)) : ro(e, t)} ${ha(e)}`;
 }
-function io(e) {
+function ao(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1240,7 +1240,7 @@ function io(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/i18n/staff/en.ts
-var ao = {
+var oo = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1301,6 +1301,20 @@ var ao = {
 	"page.admin": "Admin",
 	"self.menu": "{name}: sign out",
 	"self.signOut": "Sign out",
+	"password.change": "Change password",
+	"password.choose": "Choose a password",
+	"password.temporary": "Your password is temporary. Choose your own to continue.",
+	"password.current": "Current password",
+	"password.new": "New password",
+	"password.hint": "at least {length} characters",
+	"password.again": "Repeat the new password",
+	"password.save": "Save password",
+	"password.done": "Your password has been changed. Your other devices and tabs are signed out.",
+	"password.short": "The new password must have at least {length} characters.",
+	"password.differs": "The two entries of the new password differ.",
+	"password.same": "The new password must differ from the current one.",
+	"password.wrong": "The current password is incorrect.",
+	"password.none": "You sign in with your company account. Change your password there.",
 	"status.keys": "Shortcuts:",
 	"status.current": "Updated {time}",
 	"status.lost": "Offline. Last updated {time}",
@@ -1343,55 +1357,55 @@ var ao = {
 	"refused.onHold": "A legal hold protects this conversation.",
 	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, oo = ["en", "de"], V = pi(ao, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
+}, so = ["en", "de"], B = mi(oo, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
-function H(e, t = e) {
+function V(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var so = (e) => e.replace(/`([^`]*)`/g, "“$1”"), co = import.meta.url, U = new URL("..", co);
-function W() {
+var co = (e) => e.replace(/`([^`]*)`/g, "“$1”"), lo = import.meta.url, H = new URL("..", lo);
+function U() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var lo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), uo = (e) => new Promise((t) => setTimeout(t, e)), G = {
+var uo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), fo = (e) => new Promise((t) => setTimeout(t, e)), W = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (G.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (W.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + G.skew;
+		return Date.now() + W.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - G.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - W.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function fo(e) {
+function po(e) {
 	"@babel/helpers - typeof";
-	return fo = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return po = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, fo(e);
+	}, po(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function po(e, t) {
-	if (fo(e) != "object" || !e) return e;
+function mo(e, t) {
+	if (po(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (fo(r) != "object") return r;
+		if (po(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function K(e, t, n) {
+function G(e, t, n) {
 	return (t = function(e) {
-		var t = po(e, "string");
-		return fo(t) == "symbol" ? t : t + "";
+		var t = mo(e, "string");
+		return po(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1400,36 +1414,36 @@ function K(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var mo = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
+var ho = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), K(this, "status", void 0), K(this, "code", void 0), K(this, "details", void 0), K(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return mo(this.status);
+		return ho(this.status);
 	}
 };
-function ho(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, U);
+function go(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, H);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function go(e, t = {}) {
+async function _o(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(ho(s, t), {
+		c = await fetch(go(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
 				...n ? { Authorization: `Bearer ${n}` } : {},
 				...i
 			},
-			...r === void 0 ? {} : { body: JSON.stringify(r) },
+			body: t.file ?? JSON.stringify(r),
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new q(0);
+		throw new K(0);
 	}
-	G.sync(c.headers.get("Date"));
+	W.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1438,35 +1452,35 @@ async function go(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new q(c.status, u, c.headers.get("Retry-After"));
+	throw new K(c.status, u, c.headers.get("Retry-After"));
 }
-async function _o(e, t = () => {}) {
+async function es(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof q) || !e.retryable) throw e;
-		t(e), await uo(Math.max(e.retryAfterMs, lo(n)));
+		if (!(e instanceof K) || !e.retryable) throw e;
+		t(e), await fo(Math.max(e.retryAfterMs, uo(n)));
 	}
 }
 // src/transport/socket.ts
-var es = {
+var ts = {
 	visible: 1500,
 	hidden: 25e3
-}, ts = {
+}, ns = {
 	first: 2e3,
 	longest: 16e3
-}, ns = {
+}, rs = {
 	after: 15e3,
 	longest: 3e3
-}, rs = class {
+}, is = class {
 	constructor(e) {
-		K(this, "lastReceivedAt", 0), K(this, "options", void 0), K(this, "socket", null), K(this, "opened", !1), K(this, "stopped", !1), K(this, "attempt", 0), K(this, "lastActiveAt", Date.now()), K(this, "pingSentAt", 0), K(this, "pongTimeout", ts.first), K(this, "pingTimer", void 0), K(this, "connectTimer", void 0), K(this, "retryTimer", null), K(this, "wake", () => {
+		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", ns.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > es[document.visibilityState] && this.probe();
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ts[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1483,7 +1497,7 @@ var es = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(ts.longest, this.pongTimeout * 2), this.drop());
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(ns.longest, this.pongTimeout * 2), this.drop());
 		}, this.pongTimeout);
 	}
 	reconnect() {
@@ -1491,7 +1505,7 @@ var es = {
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), U);
+		let e = new URL(this.options.path(), H);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.opened = !1;
@@ -1499,7 +1513,7 @@ var es = {
 		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < ts.first && (this.pongTimeout = ts.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < ns.first && (this.pongTimeout = ns.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
@@ -1516,20 +1530,20 @@ var es = {
 		return this.options.busy?.() ?? !1;
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > ns.after ? Math.random() * ns.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > rs.after ? Math.random() * rs.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), lo(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), uo(this.attempt) + this.idleDelay()));
 	}
-}, is = 3e3, as = (e) => `${e.seq} ${e.at} ${e.type}`, os = 0;
-function ss() {
-	return os = Math.max(os + 1, Date.now() * 1e3);
+}, as = 3e3, os = (e) => `${e.seq} ${e.at} ${e.type}`, ss = 0;
+function cs() {
+	return ss = Math.max(ss + 1, Date.now() * 1e3);
 }
-var cs = class {
+var ls = class {
 	constructor(e) {
-		K(this, "seq", 0), K(this, "outbox", void 0), K(this, "live", !1), K(this, "options", void 0), K(this, "knownSeq", void 0), K(this, "inFlight", null), K(this, "fingerprints", new Map()), K(this, "unverified", !1), K(this, "verifyFailed", !1), K(this, "verifyTimer", void 0), K(this, "slowTimer", void 0), this.options = e;
+		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1540,22 +1554,22 @@ var cs = class {
 		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === as(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === os(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, as(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, os(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? W()
+			id: e.id ?? U()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: ss(),
+			n: cs(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1565,7 +1579,7 @@ var cs = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, is), this.sendNext();
+		}, as), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1584,7 +1598,7 @@ var cs = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		mo(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		ho(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1624,7 +1638,7 @@ var cs = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function ls(e, t) {
+function us(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1633,7 +1647,7 @@ function ls(e, t) {
 	return !0;
 }
 // src/transport/store.ts
-function us() {
+function ds() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1645,14 +1659,14 @@ function us() {
 		}
 	};
 }
-var ds = class {
+var fs = class {
 	constructor(e, t) {
-		K(this, "prefix", void 0), K(this, "area", void 0), this.prefix = t;
+		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = us();
+			n = ds();
 		}
 		this.area = n;
 	}
@@ -1674,22 +1688,44 @@ var ds = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, J = new ds("sessionStorage", "holdfast.desk."), fs = new ds("localStorage", "holdfast."), Y = L(J.get("me")), ps = ar(() => Y.value?.roles?.includes("supervisor") ?? Y.value !== null), ms = ar(() => Y.value?.roles?.includes("admin") ?? !1), hs = L(), gs = (e, t) => go(e, {
-	token: Y.peek()?.token,
+}, q = new fs("sessionStorage", "holdfast.desk."), ps = new fs("localStorage", "holdfast."), J = I(q.get("me")), ms = or(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), hs = or(() => J.value?.roles?.includes("admin") ?? !1), gs = I(), _s = (e, t) => _o(e, {
+	token: J.peek()?.token,
 	...t
-}), X = gs, _s = ((e, t) => _o(() => gs(e, t)));
-function ec() {
-	let e = fs.get("device") ?? `desk-${W().slice(0, 8)}`;
-	return fs.set("device", e), e;
+}), Y = _s, ec = ((e, t) => es(() => _s(e, t)));
+function tc() {
+	let e = ps.get("device") ?? `desk-${U().slice(0, 8)}`;
+	return ps.set("device", e), e;
 }
-async function tc(e, t) {
-	rc(await X("POST /v1/sign-in", { body: {
+var nc = I(null);
+async function rc(e, t) {
+	let n = await Y("POST /v1/sign-in", { body: {
 		agent: e,
 		password: t,
-		device: ec()
-	} }));
+		device: tc()
+	} });
+	n.must_change_password ? nc.value = {
+		agent: n.agent,
+		token: n.token,
+		password: t
+	} : sc(n);
 }
-function nc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+var ic = {
+	done: 0,
+	pending: null
+};
+async function ac(e, t, n) {
+	let r = Y("POST /v1/agents/me/password", {
+		token: e,
+		body: {
+			current: t,
+			new: n
+		}
+	}).then((e) => {
+		ic.done += 1, sc(e), nc.value = null;
+	});
+	ic.pending = r.catch(() => {}).then(() => ic.pending = null), await r;
+}
+function oc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1697,55 +1733,55 @@ function nc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 		roles: r,
 		expires_at: i
 	}));
-	return J.set("me", a), a;
+	return q.set("me", a), a;
 }
-function rc(e) {
-	let t = nc(e);
-	hs.value = void 0, Y.value = t;
+function sc(e) {
+	let t = oc(e);
+	gs.value = void 0, J.value = t;
 }
-function ic(e) {
-	J.remove("me"), hs.value = e, Y.value = null;
+function cc(e) {
+	q.remove("me"), gs.value = e, J.value = null;
 }
-var ac = "sign_out_unconfirmed", oc = 6;
-async function sc() {
-	let { value: e } = Y;
-	if (ic(), fs.set("signedOut", !0), e) {
-		for (let t = 0; t < oc && !Y.peek(); t += 1) try {
-			await X("POST /v1/sign-out", {
+var lc = "sign_out_unconfirmed", uc = 6;
+async function dc() {
+	let { value: e } = J;
+	if (cc(), ps.set("signedOut", !0), e) {
+		for (let t = 0; t < uc && !J.peek(); t += 1) try {
+			await Y("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
 			});
 			return;
 		} catch (e) {
-			if (e instanceof q && e.status === 401) return;
-			await uo(lo(t));
+			if (e instanceof K && e.status === 401) return;
+			await fo(uo(t));
 		}
-		Y.peek() || (hs.value = ac);
+		J.peek() || (gs.value = lc);
 	}
 }
 // src/staff/choices.ts
-var Z = L(null);
-async function cc() {
+var X = I(null);
+async function fc() {
 	try {
-		Z.value = await X("GET /v1/choices", {});
+		X.value = await Y("GET /v1/choices", {});
 	} catch (e) {
-		e instanceof q && e.status === 404 && (Z.value = null);
+		e instanceof K && e.status === 404 && (X.value = null);
 	}
-	return Z.value !== null;
+	return X.value !== null;
 }
-var lc = (e) => H(e, Z.value?.queues.find((t) => t.queue === e)?.title), uc = (e) => H(e, Z.value?.services.find((t) => t.service === e)?.title), dc = (e) => Z.value?.agents.find((t) => t.agent === e)?.nick || e, fc = (e) => H(e), pc = (e) => Z.value?.services.find((t) => t.service === e), mc = () => Z.value?.contacts === !0, hc = (e) => Z.value?.channels?.find((t) => t.channel === e), gc = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function _c(e) {
-	let t = hc(e)?.title;
-	return H(e, t && t !== e ? t : gc.get(e));
+var pc = (e) => V(e, X.value?.queues.find((t) => t.queue === e)?.title), mc = (e) => V(e, X.value?.services.find((t) => t.service === e)?.title), hc = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, gc = (e) => V(e), _c = (e) => X.value?.services.find((t) => t.service === e), el = () => X.value?.contacts === !0, tl = (e) => X.value?.channels?.find((t) => t.channel === e), nl = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
+function rl(e) {
+	let t = tl(e)?.title;
+	return V(e, t && t !== e ? t : nl.get(e));
 }
-var el = (e, t) => H(e, pc(t)?.steps?.find((t) => t.step === e)?.title), tl = (e) => H(e, Z.value?.tags?.find((t) => t.tag === e)?.title), nl = (e) => (Z.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), rl = (e = {}) => Object.entries(e).map(([e, t]) => `${H(e)} ${t}`).join(", "), il = L([]);
-function al(e) {
+var il = (e, t) => V(e, _c(t)?.steps?.find((t) => t.step === e)?.title), al = (e) => V(e, X.value?.tags?.find((t) => t.tag === e)?.title), ol = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), sl = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), cl = I([]);
+function ll(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? H(e, il.value.find((t) => t.workbin === e)?.title) : t === Y.value?.agent ? V("workbin.own") : V("workbin.personal", { name: dc(t) });
+	return t === void 0 ? V(e, cl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? B("workbin.own") : B("workbin.personal", { name: hc(t) });
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var ol = Symbol.for("pv"), sl = 0;
-function Q(t, n, r, i, a, o) {
+var ul = Symbol.for("pv"), dl = 0;
+function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
 	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
@@ -1759,152 +1795,152 @@ function Q(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ol,
-		__v: --sl,
+		constructor: ul,
+		__v: --dl,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var cl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", $ = (e) => ({ size: t, mirror: n, class: r }) => Q("svg", {
+var fl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), ll = $(() => Q("path", {
-	d: cl,
+}), pl = Q(() => Z("path", {
+	d: fl,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), ul = $(() => Q(S, { children: [Q("rect", {
+})), ml = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Q("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), dl = $(() => Q(S, { children: [Q("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Q("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), fl = $(() => Q(S, { children: [Q("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Q("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), pl = $(() => Q("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ml = $(() => Q(S, { children: [
-	Q("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
-	Q("circle", {
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), hl = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), gl = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), _l = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), eu = Q(() => Z(S, { children: [
+	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
+	Z("circle", {
 		cx: "9.8",
 		cy: "5",
 		r: "1.8"
 	}),
-	Q("circle", {
+	Z("circle", {
 		cx: "6",
 		cy: "11",
 		r: "1.8"
 	})
-] })), hl = $(() => Q("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), gl = $(() => Q(S, { children: [Q("circle", {
+] })), tu = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), nu = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Q("path", { d: "M10.4 10.4 14 14" })] })), _l = $(() => Q(S, { children: [Q("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Q("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), eu = $(() => Q(S, { children: [Q("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Q("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), tu = $(() => Q(S, { children: [Q("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), ru = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), iu = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), au = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Q("path", { d: "M2 6.3h12" })] })), nu = $(() => Q(S, { children: [Q("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Q("path", { d: "M14 2.5 6.3 9.1" })] })), ru = $(() => Q(S, { children: [
-	Q("rect", {
+}), Z("path", { d: "M2 6.3h12" })] })), ou = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), su = Q(() => Z(S, { children: [
+	Z("rect", {
 		x: "2.5",
 		y: "2.5",
 		width: "11",
 		height: "11",
 		rx: "3"
 	}),
-	Q("circle", {
+	Z("circle", {
 		cx: "8",
 		cy: "8",
 		r: "2.4"
 	}),
-	Q("path", { d: "M11.2 4.8h0" })
-] })), iu = $(() => Q(S, { children: [Q("rect", {
+	Z("path", { d: "M11.2 4.8h0" })
+] })), cu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Q("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), au = $(() => Q(S, { children: [Q("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), lu = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Q("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ou = $(() => Q(S, { children: [
-	Q("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
-	Q("rect", {
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), uu = Q(() => Z(S, { children: [
+	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
+	Z("rect", {
 		x: "2",
 		y: "9.3",
 		width: "2.6",
 		height: "4",
 		rx: "1"
 	}),
-	Q("rect", {
+	Z("rect", {
 		x: "11.4",
 		y: "9.3",
 		width: "2.6",
 		height: "4",
 		rx: "1"
 	})
-] })), su = $(() => Q("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), cu = $(() => Q("path", {
+] })), du = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), fu = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), lu = $(() => Q(S, { children: [Q("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Q("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), uu = $(() => Q("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), du = $(() => Q("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), fu = $(() => Q(S, { children: [Q("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Q("circle", {
+})), pu = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), mu = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hu = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gu = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), pu = $(() => Q(S, { children: [Q("rect", {
+})] })), _u = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Q("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), mu = $(() => Q("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), hu = $(() => Q(S, { children: [Q("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), ed = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), td = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Q("path", { d: "M8 4.8V8l2.2 1.4" })] })), gu = $(() => Q("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), _u = $(() => Q("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ed = $(() => Q(S, { children: [Q("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), nd = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), rd = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), id = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Q("path", { d: "M9.3 5.3l-2.6 5.4" })] })), td = $(() => Q("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), nd = $(() => Q("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), rd = $(() => Q("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), id = $(() => Q("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ad = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), od = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), sd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), cd = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), ad = $(() => Q(S, { children: [Q("circle", {
+})), ld = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Q("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), od = $(() => Q("path", { d: "M8 3v10M3 8h10" })), sd = $(() => Q(S, { children: [Q("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), ud = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), dd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Q("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), cd = $(() => Q(S, { children: [Q("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), fd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Q("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ld = $(() => Q("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ud = $(() => Q("path", { d: "M4 4l8 8M12 4l-8 8" })), dd = $(() => Q("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), fd = $(() => Q("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), pd = $(() => Q(S, { children: [Q("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), pd = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), md = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), hd = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), gd = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), _d = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Q("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), md = $(() => Q("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), hd = $(() => Q("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), gd = $(() => Q("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), _d = $(() => Q(S, { children: [Q("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ef = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), tf = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), nf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), rf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Q("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), ef = $(() => Q("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), tf = $(() => Q("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), nf = $(() => Q("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), rf = $(() => Q("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), af = $(() => Q(S, { children: [Q("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), af = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), of = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), sf = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), cf = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), lf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Q("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), of = $(() => Q("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), sf = $(() => Q(S, { children: [Q("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), uf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), df = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
-}), Q("path", { d: "m4 4 8 8" })] }));
+}), Z("path", { d: "m4 4 8 8" })] }));
 // src/ui/index.tsx
-function cf({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1915,57 +1951,57 @@ function cf({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a,
 		"aria-label": i,
 		title: i
 	} : {};
-	return Q("button", {
+	return Z("button", {
 		type: "button",
 		class: `button ${c}`,
 		...l,
 		...s,
-		children: [r && Q(r, {}), a]
+		children: [r && Z(r, {}), a]
 	});
 }
-function lf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = mt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function ff({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = ht(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
 		"aria-invalid": n ? !0 : void 0
 	};
-	return Q("div", {
+	return Z("div", {
 		class: "labelled",
 		children: [
-			Q("label", {
+			Z("label", {
 				class: "label",
 				for: u,
 				children: [
 					e,
 					" ",
-					t && Q("span", {
+					t && Z("span", {
 						class: "soft",
 						children: t
 					})
 				]
 			}),
-			i ? Q("select", {
+			i ? Z("select", {
 				...f,
 				...c,
-				children: [a !== void 0 && Q("option", {
+				children: [a !== void 0 && Z("option", {
 					value: "",
 					children: a
-				}), i.map((e) => Q("option", {
+				}), i.map((e) => Z("option", {
 					value: e.value,
 					children: e.label
 				}, e.value))]
-			}) : r ? Q("textarea", {
+			}) : r ? Z("textarea", {
 				rows: r,
 				dir: "auto",
 				...f,
 				...c
-			}) : Q("input", {
+			}) : Z("input", {
 				dir: "auto",
 				...f,
 				...c
 			}),
-			n && Q("p", {
+			n && Z("p", {
 				class: "trouble",
 				id: d,
 				children: n
@@ -1973,26 +2009,109 @@ function lf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function uf({ name: e, highlighted: t, icon: n, class: r }) {
+function pf({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return Q("span", {
+	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
 		"aria-hidden": "true",
-		children: n ? Q(n, {}) : i
+		children: n ? Z(n, {}) : i
 	});
 }
 // src/staff/time.ts
-var df = 5e3, ff = L(G.now()), pf = L(!0), mf = L(G.now());
-function hf(e) {
+var mf = 5e3, hf = I(W.now()), gf = I(!0), _f = I(W.now());
+function ep(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		pf.value = Date.now() - (n || t) < df, n && (mf.value = n + G.skew), pf.value && (ff.value = G.now());
+		gf.value = Date.now() - (n || t) < mf, n && (_f.value = n + W.skew), gf.value && (hf.value = W.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var gf = (e) => Math.max(0, Math.floor((ff.value - Date.parse(e)) / 1e3)), _f = {
+var tp = (e) => Math.max(0, Math.floor((hf.value - Date.parse(e)) / 1e3));
+// src/staff/parts/Dialog.tsx
+function np({ label: e, class: t, onClose: n, children: r }) {
+	let i = dt(null), a = dt(!0);
+	return ut(() => {
+		let { current: e } = i;
+		return e?.showModal(), () => {
+			a.current = !1, e?.close();
+		};
+	}, []), Z("dialog", {
+		ref: i,
+		class: t,
+		"aria-label": e,
+		onClose: () => a.current && n(),
+		onClick: ({ target: e, currentTarget: t }) => {
+			e === t && n();
+		},
+		children: r
+	});
+}
+// src/staff/parts/FormDialog.tsx
+function rp({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
+	return Z(np, {
+		label: e,
+		class: "form-dialog",
+		onClose: a,
+		children: Z("form", {
+			onSubmit: (e) => {
+				e.preventDefault(), n || i?.(new FormData(e.currentTarget));
+			},
+			children: [
+				Z("h2", { children: e }),
+				o,
+				Z(ip, { text: r }),
+				Z("div", {
+					class: "row actions",
+					children: [Z($, {
+						onClick: a,
+						children: B(t ? "form.cancel" : "form.close")
+					}), t && Z($, {
+						type: "submit",
+						primary: !0,
+						disabled: n,
+						children: t
+					})]
+				})
+			]
+		})
+	});
+}
+var ip = ({ text: e }) => e ? Z("p", {
+	class: "error-line",
+	role: "alert",
+	children: e
+}) : null;
+function ap({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+	return Z("label", {
+		class: "option",
+		children: [
+			Z("input", {
+				type: "radio",
+				...i,
+				onChange: e
+			}),
+			Z("span", {
+				class: "grow",
+				children: [Z("span", {
+					class: "cut",
+					dir: "auto",
+					children: r
+				}), t && Z("span", {
+					class: "small-text soft",
+					children: t
+				})]
+			}),
+			n && Z("span", {
+				class: "small-text soft",
+				children: n
+			})
+		]
+	});
+}
+// src/i18n/staff/errors.ts
+var op = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2030,14 +2149,14 @@ var gf = (e) => Math.max(0, Math.floor((ff.value - Date.parse(e)) / 1e3)), _f = 
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function ep(e) {
-	let t = e.code && _f[e.code];
-	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ua(e);
+function sp(e) {
+	let t = e.code && op[e.code];
+	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
 }
 // src/staff/requests.ts
-var tp = (e, t = ep) => e instanceof q ? t(e.details) : String(e), np = class {
+var cp = (e, t = sp) => e instanceof K ? t(e.details) : String(e), lp = class {
 	constructor(e) {
-		K(this, "data", L(null)), K(this, "problem", L(null)), K(this, "read", void 0), K(this, "generation", 0), this.read = e;
+		G(this, "data", I(null)), G(this, "problem", I(null)), G(this, "read", void 0), G(this, "generation", 0), this.read = e;
 	}
 	async load() {
 		this.generation += 1;
@@ -2048,24 +2167,24 @@ var tp = (e, t = ep) => e instanceof q ? t(e.details) : String(e), np = class {
 			this.data.value = t, this.problem.value = null;
 			return;
 		} catch (n) {
-			if (!(n instanceof q)) throw n;
+			if (!(n instanceof K)) throw n;
 			if (!n.retryable) {
 				e === this.generation && (this.problem.value = n);
 				return;
 			}
-			await uo(Math.max(n.retryAfterMs, lo(t)));
+			await fo(Math.max(n.retryAfterMs, uo(t)));
 		}
 	}
 	cancel() {
 		this.generation += 1;
 	}
 };
-function rp(e, t, n = null) {
-	let r = dt(() => new np(e), [t]);
-	return ct(() => (r.load(), () => r.cancel()), [r, n]), r;
+function up(e, t, n = null) {
+	let r = ft(() => new lp(e), [t]);
+	return M(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function ip(e = ep) {
-	let t = R(!1), n = R("");
+function dp(e = sp) {
+	let t = L(!1), n = L("");
 	return {
 		busy: t,
 		error: n,
@@ -2075,7 +2194,7 @@ function ip(e = ep) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = tp(t, e), !1;
+				return n.value = cp(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2083,10 +2202,10 @@ function ip(e = ep) {
 	};
 }
 // src/conversation/events.ts
-function ap(e) {
+function fp(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function op(e) {
+function pp(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2095,15 +2214,15 @@ function op(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), cp = {
+var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), hp = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, lp = ({ kind: e }) => cp[e] ?? !0, up = 4, dp = 24e4, fp = go, pp = class {
+}, gp = ({ kind: e }) => hp[e] ?? !0, _p = 4, em = 24e4, tm = _o, nm = class {
 	constructor(e, t, n = "") {
-		K(this, "uploads", L([])), K(this, "limits", L(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		G(this, "uploads", I([])), G(this, "limits", I(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2111,11 +2230,11 @@ var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await fp("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await tm("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: W(),
+			id: U(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2129,7 +2248,7 @@ var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: W(),
+			id: U(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2142,14 +2261,14 @@ var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: W(),
+			id: U(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = fp("GET /v1/sessions/{session}/files/{seq}", {
+		let r = tm("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2158,15 +2277,15 @@ var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), U).href
+			url: new URL(e.url.slice(1), H).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + dp
+			until: Date.now() + em
 		}), r;
 	}
 	remove(e) {
-		return fp("DELETE /v1/sessions/{session}/files/{seq}", {
+		return tm("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2183,11 +2302,11 @@ var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= up && !!n?.status;
-				n && mo(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= _p && !!n?.status;
+				n && ho(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await uo(Math.max(n.retry_ms ?? 0, lo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await fo(Math.max(n.retry_ms ?? 0, uo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2198,14 +2317,14 @@ var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, U)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, H)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...mp(t),
+					...rm(t),
 					status: e
 				});
 			}, this.current = {
@@ -2215,7 +2334,7 @@ var sp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		});
 	}
 };
-function mp(e) {
+function rm(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2223,11 +2342,11 @@ function mp(e) {
 	}
 }
 // src/conversation/model.ts
-var hp = 30, gp = 8e3, _p = class {
+var im = 30, am = 8e3, om = class {
 	constructor(e) {
-		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", L([])), K(this, "parties", L(new Map())), K(this, "outbox", L([])), K(this, "typists", L(new Map())), K(this, "answers", L(new Map())), K(this, "originals", L(new Map())), K(this, "read", L(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "markedRead", 0);
+		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", I([])), G(this, "parties", I(new Map())), G(this, "outbox", I([])), G(this, "typists", I(new Map())), G(this, "answers", I(new Map())), G(this, "originals", I(new Map())), G(this, "read", I(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new pp(t, e.token, e.through) : null, this.thread = new cs({
+		this.options = e, this.session = t, this.files = e.token ? new nm(t, e.token, e.through) : null, this.thread = new ls({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2241,7 +2360,7 @@ var hp = 30, gp = 8e3, _p = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : ls(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : us(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2265,10 +2384,10 @@ var hp = 30, gp = 8e3, _p = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), gp))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), am))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => ap(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => fp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2293,12 +2412,12 @@ var hp = 30, gp = 8e3, _p = class {
 			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
 				...s,
-				text: sp(s.text, t)
+				text: mp(s.text, t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), ap(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), fp(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2319,16 +2438,16 @@ var hp = 30, gp = 8e3, _p = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= hp ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), hp - e);
+		e >= im ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), im - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), un(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, em = 9e5, tm = class extends _p {
+}, sm = 9e5, cm = class extends om {
 	constructor(...e) {
-		super(...e), K(this, "originalTimers", new Map());
+		super(...e), G(this, "originalTimers", new Map());
 	}
 	receive(e) {
 		return e.original ? (this.showOriginal(e.original), e.typing && this.setTyping(e.typing), !0) : super.receive(e);
@@ -2351,37 +2470,37 @@ var hp = 30, gp = 8e3, _p = class {
 		super.redact(e), this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), em);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), sm);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, nm = 4, rm = 8;
-function im({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
+}, lm = 4, um = 8;
+function dm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = ht(), c = i ?? `menu-${s}`, l = dt(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + nm;
-		e.style.left = `${Math.max(rm, Math.min(i, innerWidth - n - rm))}px`, e.style.top = `${a + r > innerHeight - rm ? Math.max(rm, t.top - nm - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + lm;
+		e.style.left = `${Math.max(um, Math.min(i, innerWidth - n - um))}px`, e.style.top = `${a + r > innerHeight - um ? Math.max(um, t.top - lm - r) : a}px`;
 	};
-	return Q(S, { children: [Q("span", {
+	return Z(S, { children: [Z("span", {
 		ref: l,
 		class: "opener",
-		children: Q(cf, {
+		children: Z($, {
 			small: !0,
 			bare: !!n,
 			popovertarget: c,
 			...n ? {} : { iconLabel: e },
 			title: e,
 			class: a,
-			children: [Q(t, { ...n ? {} : { size: "small" } }), n && Q("span", {
+			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
 				class: "word",
 				children: e
 			})]
 		})
-	}), Q("div", {
+	}), Z("div", {
 		id: c,
 		popover: "auto",
 		role: "group",
@@ -2389,7 +2508,7 @@ function im({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), am(t));
+			t.matches(":popover-open") && (u(t), fm(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2402,13 +2521,13 @@ function im({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function am(e) {
+function fm(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var om = (e) => {
+var pm = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && am(t);
-}, sm = {
+	t?.togglePopover() && fm(t);
+}, mm = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2417,165 +2536,270 @@ var om = (e) => {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, cm = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => sm[e] ?? e).trim(), lm = [
+}, hm = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => mm[e] ?? e).trim(), gm = 8;
+function _m(e) {
+	return e.code === "wrong_password" ? B("password.wrong") : e.code === "no_password" ? B("password.none") : sp(e);
+}
+function eh() {
+	let { busy: e, error: t, run: n } = dp(_m);
+	return {
+		busy: e,
+		error: t,
+		submit: async (e, r, i) => {
+			let a = String(e.get("new") ?? "");
+			if ([...a].length < gm) t.value = B("password.short", { length: gm });
+			else if (a !== e.get("again")) t.value = B("password.differs");
+			else if (a === r) t.value = B("password.same");
+			else return n(() => ac(i, r, a));
+			return !1;
+		}
+	};
+}
+var th = ({ agent: e }) => Z(S, { children: [
+	Z("input", {
+		hidden: !0,
+		readOnly: !0,
+		name: "agent",
+		autocomplete: "username",
+		value: e
+	}),
+	Z(ff, {
+		label: B("password.new"),
+		hint: B("password.hint", { length: gm }),
+		name: "new",
+		type: "password",
+		autocomplete: "new-password",
+		required: !0
+	}),
+	Z(ff, {
+		label: B("password.again"),
+		name: "again",
+		type: "password",
+		autocomplete: "new-password",
+		required: !0
+	})
+] });
+function nh({ onClose: e }) {
+	let { busy: t, error: n, submit: r } = eh(), i = L(!1), a = async (e) => {
+		await r(e, String(e.get("current") ?? ""), J.peek()?.token ?? "") && (i.value = !0);
+	};
+	return Z(rp, {
+		title: B("password.change"),
+		action: i.value ? void 0 : B("password.save"),
+		disabled: t.value,
+		error: n.value,
+		onSubmit: (e) => void a(e),
+		onClose: e,
+		children: i.value ? Z("p", {
+			role: "status",
+			children: B("password.done")
+		}) : Z(S, { children: [Z(ff, {
+			label: B("password.current"),
+			name: "current",
+			type: "password",
+			autocomplete: "current-password",
+			required: !0
+		}), Z(th, { agent: J.value?.agent ?? "" })] })
+	}, i.value);
+}
+function rh({ signIn: { agent: e, token: t, password: n } }) {
+	let { busy: r, error: i, submit: a } = eh(), o = dt(null);
+	return M(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
+		ref: o,
+		id: "sign-in",
+		onSubmit: (e) => {
+			e.preventDefault(), a(new FormData(e.currentTarget), n, t);
+		},
+		children: [
+			Z("p", { children: B("password.temporary") }),
+			Z(th, { agent: e }),
+			Z(ip, { text: i.value }),
+			Z($, {
+				type: "submit",
+				primary: !0,
+				disabled: r.value,
+				children: B("password.save")
+			}),
+			Z($, {
+				onClick: () => nc.value = null,
+				children: B("form.cancel")
+			})
+		]
+	});
+}
+// src/staff/Frame.tsx
+var ih = [
 	{
 		page: "",
-		icon: ul,
+		icon: ml,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: dl,
+		icon: hl,
 		word: "page.watch",
-		isShown: () => ps.value
+		isShown: () => ms.value
 	},
 	{
 		page: "history",
-		icon: fl,
+		icon: gl,
 		word: "page.history"
 	},
 	{
 		page: "reports",
-		icon: pl,
+		icon: _l,
 		word: "page.reports"
 	},
 	{
 		page: "responses",
-		icon: ed,
+		icon: id,
 		word: "page.responses",
-		isShown: () => ps.value || ms.value
+		isShown: () => ms.value || hs.value
 	},
 	{
 		page: "admin",
-		icon: ml,
+		icon: eu,
 		word: "page.admin",
-		isShown: () => ms.value
+		isShown: () => hs.value
 	}
-], um = (e) => new URL(e || ".", U).href, dm = "holdfast-desk", fm = "holdfast-beside", pm = (e, t) => ({
-	href: `${um(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? fm : t === "" ? dm : void 0
+], ah = (e) => new URL(e || ".", H).href, oh = "holdfast-desk", sh = "holdfast-beside", ch = (e, t) => ({
+	href: `${ah(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? sh : t === "" ? oh : void 0
 });
-function mm({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return ct(() => hf(() => t.lastReceivedAt), [t]), ct(() => {
-		e === "" && (window.name = dm);
-	}, [e]), Q("div", {
+function lh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return M(() => ep(() => t.lastReceivedAt), [t]), M(() => {
+		e === "" && (window.name = oh);
+	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
-			Q("nav", {
+			Z("nav", {
 				class: "rail",
-				"aria-label": V("page.all"),
+				"aria-label": B("page.all"),
 				children: [
-					Q(ll, { class: "mark" }),
-					lm.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Q("a", {
-						...pm(e, t),
+					Z(pl, { class: "mark" }),
+					ih.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...ch(e, t),
 						"aria-current": t === e ? "page" : void 0,
-						children: [Q(n, { size: "large" }), Q("span", { children: V(r) })]
+						children: [Z(n, { size: "large" }), Z("span", { children: B(r) })]
 					}, t)),
-					Q(gm, {})
+					Z(dh, {})
 				]
 			}),
 			a,
-			Q("footer", {
-				class: `status ${pf.value ? "" : "lost"}`,
+			Z("footer", {
+				class: `status ${gf.value ? "" : "lost"}`,
 				children: [
 					n,
-					Q("span", { class: "grow" }),
-					r && Q("button", {
+					Z("span", { class: "grow" }),
+					r && Z("button", {
 						type: "button",
 						class: "keys",
 						onClick: r,
 						children: [
-							V("status.keys"),
+							B("status.keys"),
 							" ",
-							Q("kbd", { children: "?" })
+							Z("kbd", { children: "?" })
 						]
 					}),
-					Q(hm, { state: t.state.value })
+					Z(uh, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function hm({ state: e }) {
-	let t = ha(mf.value);
-	return Q(S, { children: [Q("span", {
+function uh({ state: e }) {
+	let t = ga(_f.value);
+	return Z(S, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Q("span", { class: `dot ${pf.value ? "on" : ""}` }), V(pf.value ? "status.current" : "status.lost", { time: t })]
-	}), Q("span", {
+		children: [Z("span", { class: `dot ${gf.value ? "on" : ""}` }), B(gf.value ? "status.current" : "status.lost", { time: t })]
+	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: pf.value ? "" : V("status.away")
+		children: gf.value ? "" : B("status.away")
 	})] });
 }
-function gm() {
-	let e = Y.value?.nick ?? Y.value?.agent ?? "";
-	return Q("div", {
+function dh() {
+	let e = J.value?.nick ?? J.value?.agent ?? "", t = L(!1);
+	return Z("div", {
 		class: "self",
-		children: [Q("button", {
-			type: "button",
-			popovertarget: "self",
-			"aria-label": V("self.menu", { name: e }),
-			title: e,
-			children: Q(uf, {
-				name: e,
-				highlighted: !0
-			})
-		}), Q("div", {
-			id: "self",
-			popover: "auto",
-			class: "menu",
-			children: [Q("p", { children: Q("b", {
-				dir: "auto",
-				children: e
-			}) }), Q(cf, {
-				small: !0,
-				onClick: () => void sc(),
-				children: V("self.signOut")
-			})]
-		})]
+		children: [
+			Z("button", {
+				type: "button",
+				popovertarget: "self",
+				"aria-label": B("self.menu", { name: e }),
+				title: e,
+				children: Z(pf, {
+					name: e,
+					highlighted: !0
+				})
+			}),
+			Z("div", {
+				id: "self",
+				popover: "auto",
+				class: "menu",
+				children: [
+					Z("p", { children: Z("b", {
+						dir: "auto",
+						children: e
+					}) }),
+					Z($, {
+						small: !0,
+						popovertarget: "self",
+						onClick: () => t.value = !0,
+						children: B("password.change")
+					}),
+					Z($, {
+						small: !0,
+						onClick: () => void dc(),
+						children: B("self.signOut")
+					})
+				]
+			}),
+			t.value && Z(nh, { onClose: () => t.value = !1 })
+		]
 	});
 }
 // src/staff/sso/popup.ts
-var _m = "popup-", eh = 500, th = () => window.parent !== window, nh = () => window.open("", "_blank", "popup,width=520,height=680");
-function rh(e) {
+var fh = "popup-", ph = 500, mh = () => window.parent !== window, hh = () => window.open("", "_blank", "popup,width=520,height=680");
+function gh(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), eh);
+		}, i = setInterval(() => e.closed && n(null), ph);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var ih = 45e3, ah = 1e3, oh = () => X("GET /v1/sign-in", { timeoutMs: ih });
-async function sh(e) {
+var _h = 45e3, eg = 1e3, tg = () => Y("GET /v1/sign-in", { timeoutMs: _h });
+async function ng(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function ch(e) {
+async function rg(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (th()) return lh(e);
-	let t = await uh(e, W());
-	return "reason" in t ? t : (J.set("sso", t.pending), location.assign(t.url), null);
+	if (mh()) return ig(e);
+	let t = await ag(e, U());
+	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
 }
-async function lh(e) {
-	let t = nh();
+async function ig(e) {
+	let t = hh();
 	if (!t) return { reason: "blocked" };
-	let n = await uh(e, _m + W());
+	let n = await ag(e, fh + U());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await rh(t);
-	return r ? fh(r, n.pending, rc) : { reason: "denied" };
+	let r = await gh(t);
+	return r ? sg(r, n.pending, sc) : { reason: "denied" };
 }
-async function uh(e, t) {
-	let n = await oh().catch(() => null);
+async function ag(e, t) {
+	let n = await tg().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
-	let [i, a] = [W(), W() + W()], o = {
+	let [i, a] = [U(), U() + U()], o = {
 		provider: e,
 		issuer: r.issuer,
 		state: t,
@@ -2585,13 +2809,13 @@ async function uh(e, t) {
 	}, s = new URL(r.authorize), c = {
 		response_type: "code",
 		client_id: r.client,
-		redirect_uri: U.href,
+		redirect_uri: H.href,
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await sh(a),
+		code_challenge: await ng(a),
 		code_challenge_method: "S256",
-		...fs.get("signedOut") ? { max_age: "0" } : {}
+		...ps.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
 	return {
@@ -2599,46 +2823,46 @@ async function uh(e, t) {
 		pending: o
 	};
 }
-async function dh() {
+async function og() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
 		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
 	}(e)) return;
-	let t = J.get("sso");
-	J.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
-	let n = await fh(e, t, nc);
-	n && J.set("ssoFailure", n), location.reload();
+	let t = q.get("sso");
+	q.remove("sso"), history.replaceState(null, "", t?.page ?? H.href);
+	let n = await sg(e, t, oc);
+	n && q.set("ssoFailure", n), location.reload();
 }
-async function fh(e, t, n) {
+async function sg(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, ah)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, eg)
 	};
 	try {
-		return n(await X("POST /v1/sign-in", {
+		return n(await Y("POST /v1/sign-in", {
 			body: {
 				provider: r,
 				code: c,
 				verifier: a,
 				nonce: o,
-				redirect: U.href,
-				device: ec()
+				redirect: H.href,
+				device: tc()
 			},
-			timeoutMs: ih
-		})), fs.remove("signedOut"), null;
+			timeoutMs: _h
+		})), ps.remove("signedOut"), null;
 	} catch (e) {
-		return !(e instanceof q) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: so(e.message)
+			detail: co(e.message)
 		};
 	}
 }
 // src/staff/sso/i18n.ts
-var ph = {
+var cg = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2652,7 +2876,7 @@ var ph = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, mh = {
+}, lg = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2666,91 +2890,92 @@ var ph = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, hh = pi(ph, { de: async () => ({ default: mh }) }), gh = (e) => e && {
-	text: hh(e.reason),
+}, ug = mi(cg, { de: async () => ({ default: lg }) }), dg = (e) => e && {
+	text: ug(e.reason),
 	detail: e.detail
 };
-function _h() {
-	return Q("main", {
+function fg() {
+	let e = nc.value;
+	return Z("main", {
 		class: "sign-in",
-		children: Q("div", {
+		children: Z("div", {
 			class: "methods",
 			children: [
-				Q(ll, { class: "mark" }),
-				Q("h1", { children: V("signIn.title") }),
-				Q(eg, {})
+				Z(pl, { class: "mark" }),
+				Z("h1", { children: B(e ? "password.choose" : "signIn.title") }),
+				e ? Z(rh, { signIn: e }) : Z(pg, {})
 			]
 		})
 	});
 }
-function eg() {
-	let { value: e } = R(function() {
+function pg() {
+	let { value: e } = L(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
-	return ct(() => {
-		e && dh();
-	}, [e]), e ? Q("p", {
+	return M(() => {
+		e && og();
+	}, [e]), e ? Z("p", {
 		role: "status",
-		children: hh("finishing")
-	}) : Q(tg, {});
+		children: ug("finishing")
+	}) : Z(mg, {});
 }
-function tg() {
-	let e = R(fs.get("methods")), t = R(null);
-	ct(() => {
-		t.value = gh(function() {
-			let e = J.get("ssoFailure");
-			return J.remove("ssoFailure"), e;
-		}()), _o(oh).then((t) => {
-			fs.set("methods", t), e.value = t;
+function mg() {
+	let e = L(ps.get("methods")), t = L(null);
+	M(() => {
+		t.value = dg(function() {
+			let e = q.get("ssoFailure");
+			return q.remove("ssoFailure"), e;
+		}()), es(tg).then((t) => {
+			ps.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = hs.value, i = r && (r === "sign_out_unconfirmed" ? hh("unconfirmed") : ep({ code: r })), a = Q(ng, {
+	let n = e.value?.providers ?? [], r = gs.value, i = r && (r === "sign_out_unconfirmed" ? ug("unconfirmed") : sp({ code: r })), a = Z(hg, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
-	return Q(S, { children: [
-		Q("p", {
+	return Z(S, { children: [
+		Z("p", {
 			class: "trouble",
 			role: "alert",
-			children: [t.value?.text ?? i, t.value?.detail && Q("small", {
+			children: [t.value?.text ?? i, t.value?.detail && Z("small", {
 				dir: "auto",
 				children: t.value.detail
 			})]
 		}),
-		n.map(({ provider: e, title: n }, r) => Q(cf, {
+		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = gh(await ch(e)),
-			children: hh("continue", { title: n })
+			onClick: async () => t.value = dg(await rg(e)),
+			children: ug("continue", { title: n })
 		}, e)),
-		n.length > 0 && !o && Q("p", {
+		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: hh("or")
+			children: ug("or")
 		}),
-		o ? Q("details", { children: [Q("summary", {
+		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: hh("admins")
+			children: ug("admins")
 		}), a] }) : a
 	] });
 }
-function ng({ isMain: e, onTrouble: t }) {
-	let n = R(!1), r = async (e) => {
+function hg({ isMain: e, onTrouble: t }) {
+	let n = L(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
-			await tc(i("agent").trim(), i("password"));
+			await rc(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof q) || e.status === 0 ? V("signIn.silent") : ep(e.details)), n.value = !1;
+			t(!(e instanceof K) || e.status === 0 ? B("signIn.silent") : sp(e.details)), n.value = !1;
 		}
 	};
-	return Q("form", {
+	return Z("form", {
 		id: "sign-in",
 		onSubmit: (e) => {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			Q(lf, {
-				label: V("signIn.name"),
+			Z(ff, {
+				label: B("signIn.name"),
 				id: "agent",
 				name: "agent",
 				autocomplete: "username",
@@ -2759,32 +2984,35 @@ function ng({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Q(lf, {
-				label: V("signIn.password"),
+			Z(ff, {
+				label: B("signIn.password"),
 				id: "password",
 				name: "password",
 				type: "password",
 				autocomplete: "current-password",
 				required: !0
 			}),
-			Q(cf, {
+			Z($, {
 				type: "submit",
 				primary: e,
 				disabled: n.value,
-				children: V("signIn.go")
+				children: B("signIn.go")
 			})
 		]
 	});
 }
 // src/staff/socket.ts
-var rg = {
+var gg = {
 	before: 18e5,
 	retry: 6e4
-}, ig = 2 ** 31 - 1, ag = class {
+}, _g = 2 ** 31 - 1, e_ = class {
 	constructor(e, t) {
-		K(this, "state", L("connecting")), K(this, "models", L(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new rs({
+		G(this, "state", I("connecting")), G(this, "models", I(new Map())), G(this, "options", void 0), G(this, "who", void 0), G(this, "socket", void 0), G(this, "renewTimer", void 0), G(this, "passwordChangesAtConnect", 0), G(this, "resumedByServer", new Set()), G(this, "unopened", new Set()), this.options = t, this.who = e, this.socket = this.createSocket();
+	}
+	createSocket() {
+		return new is({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-			token: () => Y.value?.token ?? e.token,
+			token: () => (this.passwordChangesAtConnect = ic.done, J.value?.token ?? this.who.token),
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect(),
 			onDisconnect: () => {
@@ -2816,11 +3044,11 @@ var rg = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new tm({
+		let a = new cm({
 			session: e,
 			store: this.options.store,
-			isMe: (e) => e.agent === Y.value?.agent,
-			token: () => Y.peek()?.token ?? "",
+			isMe: (e) => e.agent === J.value?.agent,
+			token: () => J.peek()?.token ?? "",
 			transmit: (t) => void this.socket.send({
 				...t,
 				session: e
@@ -2870,8 +3098,8 @@ var rg = {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && Y.value && (rc({
-			...Y.value,
+		e.token && J.value && (sc({
+			...J.value,
 			...e.token
 		}), this.scheduleRenewal());
 		let t = e.session ?? e.ack?.session ?? e.refused?.session;
@@ -2880,59 +3108,59 @@ var rg = {
 	async isStillSignedIn(e) {
 		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
 		try {
-			await X("GET /v1/agents/me", {});
+			await Y("GET /v1/agents/me", {});
 		} catch (e) {
-			return !(e instanceof q) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof K) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
 	end(e) {
-		this.stop(), ic(e);
+		ic.pending ? ic.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : ic.done === this.passwordChangesAtConnect ? (this.stop(), cc(e)) : (this.socket.stop(), this.socket = this.createSocket(), this.start());
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
-		let e = Date.parse(Y.value?.expires_at ?? "");
+		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(ig, Math.max(0, t - Math.min(rg.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(_g, Math.max(0, t - Math.min(gg.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
-		let { value: e } = Y;
+		let { value: e } = J;
 		if (e) {
 			try {
-				rc({
+				sc({
 					...e,
-					...await X("POST /v1/agents/me/token", { body: {} })
+					...await Y("POST /v1/agents/me/token", { body: {} })
 				});
 			} catch (e) {
-				if (!(e instanceof q) || !e.retryable) return;
-				await uo(rg.retry);
+				if (!(e instanceof K) || !e.retryable) return;
+				await fo(gg.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function og() {
+function t_() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var sg = L(og());
-addEventListener("popstate", () => sg.value = og());
-function cg(e, { step: t = !1 } = {}) {
+var n_ = I(t_());
+addEventListener("popstate", () => n_.value = t_());
+function r_(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...sg.peek(),
+		...n_.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), sg.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), n_.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function lg(e, t) {
+function i_(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function ug(e) {
+function a_(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { dl as $, K as $t, cf as A, ar as An, _c as At, uu as B, ct as Bn, tl as Bt, ep as C, fi as Cn, hd as Ct, ff as D, li as Dn, dc as Dt, hf as E, R as En, Q as Et, sf as F, pt as Fn, fc as Ft, pu as G, ps as Gt, td as H, j as Hn, il as Ht, pd as I, ut as In, pc as It, tf as J, sc as Jt, hl as K, Y as Kt, dd as L, lt as Ln, uc as Lt, ad as M, L as Mn, mc as Mt, au as N, dt as Nn, cc as Nt, gf as O, dn as On, nl as Ot, gd as P, ft as Pn, lc as Pt, md as Q, _o as Qt, sd as R, mt as Rn, rl as Rt, rp as S, pi as Sn, lu as St, pf as T, gi as Tn, cl as Tt, hu as U, de as Un, X as Ut, mu as V, S as Vn, al as Vt, ud as W, b as Wn, ms as Wt, fu as X, ds as Xt, rf as Y, ic as Yt, du as Z, q as Zt, lp as _, ma as _n, ef as _t, ag as a, H as an, cu as at, tp as b, oa as bn, id as bt, mm as c, V as cn, _l as ct, cm as d, ro as dn, of as dt, G as en, cd as et, im as f, _a as fn, _u as ft, sp as g, no as gn, eu as gt, ap as h, pa as hn, ed as ht, sg as i, uo as in, iu as it, lf as j, ur as jn, Z as jt, uf as k, ln as kn, hc as kt, um as l, ha as ln, nu as lt, tm as m, ga as mn, rd as mt, lg as n, U as nn, _d as nt, _h as o, so as on, gu as ot, om as p, io as pn, gl as pt, ld as q, _s as qt, cg as r, W as rn, nd as rt, hm as s, oo as sn, af as st, ug as t, lo as tn, ou as tt, pm as u, to as un, od as ut, op as v, ua as vn, su as vt, mf as w, z as wn, tu as wt, ip as x, B as xn, fd as xt, np as y, ca as yn, nf as yt, ru as z, ot as zn, el as zt };
+export { cf as $, cc as $t, ep as A, _i as An, Z as At, _d as B, mt as Bn, _c as Bt, sp as C, da as Cn, sf as Ct, np as D, mi as Dn, tf as Dt, ap as E, z as En, pu as Et, ff as F, or as Fn, X as Ft, ed as G, M as Gn, ll as Gt, dd as H, ut as Hn, sl as Ht, ld as I, dr as In, el as It, md as J, pe as Jn, hs as Jt, ad as K, S as Kn, cl as Kt, lu as L, I as Ln, fc as Lt, tp as M, ui as Mn, ol as Mt, pf as N, fn as Nn, tl as Nt, _f as O, pi as On, au as Ot, $ as P, un as Pn, rl as Pt, of as Q, dc as Qt, nf as R, ft as Rn, pc as Rt, up as S, ha as Sn, du as St, rp as T, sa as Tn, gd as Tt, su as U, ht as Un, il as Ut, hd as V, dt as Vn, mc as Vt, mu as W, ct as Wn, al as Wt, tu as X, J as Xt, _u as Y, b as Yn, ms as Yt, pd as Z, ec as Zt, gp as _, eo as _n, nu as _t, e_ as a, W as an, uu as at, cp as b, ma as bn, iu as bt, lh as c, U as cn, cu as ct, hm as d, co as dn, lf as dt, fs as en, gu as et, dm as f, so as fn, ru as ft, mp as g, io as gn, rd as gt, fp as h, no as hn, uf as ht, n_ as i, G as in, fd as it, hf as j, L as jn, hc as jt, gf as k, R as kn, fl as kt, ah as l, fo as ln, fu as lt, cm as m, ga as mn, ud as mt, i_ as n, _o as nn, ef as nt, fg as o, uo as on, rf as ot, pm as p, B as pn, ou as pt, td as q, k as qn, Y as qt, r_ as r, es as rn, hl as rt, uh as s, H as sn, od as st, a_ as t, K as tn, hu as tt, ch as u, V as un, nd as ut, pp as v, ao as vn, sd as vt, ip as w, la as wn, cd as wt, dp as x, ro as xn, af as xt, lp as y, _a as yn, id as yt, df as z, pt as zn, gc as zt };

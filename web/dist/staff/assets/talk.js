@@ -1,24 +1,24 @@
-import { $t as e, A as t, An as n, B as r, Bn as i, Bt as a, Cn as o, Dt as s, En as c, Et as l, Ft as u, H as d, I as f, In as p, Kt as m, Ln as h, Mn as g, Nn as _, Pt as v, Q as y, Rn as b, U as x, Ut as S, V as C, Vn as w, Vt as T, W as E, Wn as D, Xt as O, Z as k, _n as A, _t as ee, bn as j, cn as M, d as N, et as te, f as ne, fn as re, ft as ie, in as ae, j as oe, jn as se, k as P, m as ce, mn as F, nn as le, q as ue, tn as de, un as et, v as tt, vn as nt, xt as rt, yn as I, zt as it } from "./shared.js";
+import { At as e, B as t, Cn as n, F as r, Fn as i, G as a, Gn as o, Gt as s, Hn as c, In as l, J as u, K as d, Kn as f, Ln as p, N as m, On as h, P as g, Rn as _, Rt as v, Sn as y, Tn as b, Tt as x, Un as S, Ut as C, Vn as w, W as T, Wt as E, Xt as D, Yn as O, Z as k, _n as A, d as j, en as ee, f as te, gt as ne, hn as re, in as M, it as ie, jn as N, jt as P, ln as ae, m as oe, nt as F, on as se, pn as I, q as ce, qt as le, sn as ue, tt as de, v as et, wn as L, xt as tt, yn as R, zt as nt } from "./shared.js";
 // src/conversation/content/answers.ts
-function at({ type: e, items: t }) {
+function rt({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function ot(e, { picked: t = [], values: n = {} }) {
-	let r = at(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function it(e, { picked: t = [], values: n = {} }) {
+	let r = rt(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var st = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function L(e, { items: t }) {
+var at = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function z(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function ct(e, t) {
+function ot(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -26,99 +26,18 @@ function ct(e, t) {
 	}
 	return n;
 }
-// src/staff/parts/Dialog.tsx
-function lt({ label: e, class: t, onClose: n, children: r }) {
-	let i = p(null), a = p(!0);
-	return h(() => {
-		let { current: e } = i;
-		return e?.showModal(), () => {
-			a.current = !1, e?.close();
-		};
-	}, []), l("dialog", {
-		ref: i,
-		class: t,
-		"aria-label": e,
-		onClose: () => a.current && n(),
-		onClick: ({ target: e, currentTarget: t }) => {
-			e === t && n();
-		},
-		children: r
-	});
-}
-// src/staff/parts/FormDialog.tsx
-function ut({ title: e, action: n, disabled: r, error: i, onSubmit: a, onClose: o, children: s }) {
-	return l(lt, {
-		label: e,
-		class: "form-dialog",
-		onClose: o,
-		children: l("form", {
-			onSubmit: (e) => {
-				e.preventDefault(), r || a?.(new FormData(e.currentTarget));
-			},
-			children: [
-				l("h2", { children: e }),
-				s,
-				l(dt, { text: i }),
-				l("div", {
-					class: "row actions",
-					children: [l(t, {
-						onClick: o,
-						children: M(n ? "form.cancel" : "form.close")
-					}), n && l(t, {
-						type: "submit",
-						primary: !0,
-						disabled: r,
-						children: n
-					})]
-				})
-			]
-		})
-	});
-}
-var dt = ({ text: e }) => e ? l("p", {
-	class: "error-line",
-	role: "alert",
-	children: e
-}) : null;
-function en({ onSelect: e, detail: t, status: n, children: r, ...i }) {
-	return l("label", {
-		class: "option",
-		children: [
-			l("input", {
-				type: "radio",
-				...i,
-				onChange: e
-			}),
-			l("span", {
-				class: "grow",
-				children: [l("span", {
-					class: "cut",
-					dir: "auto",
-					children: r
-				}), t && l("span", {
-					class: "small-text soft",
-					children: t
-				})]
-			}),
-			n && l("span", {
-				class: "small-text soft",
-				children: n
-			})
-		]
-	});
-}
 // src/conversation/composer/keys.ts
-function tn(e) {
+function st(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/conversation/composer/typing.ts
-var nn = 1e3, rn = 5e3, an = class {
-	constructor(t) {
-		e(this, "notify", void 0), e(this, "sentAt", -1e3), e(this, "isOn", !1), e(this, "idleTimer", void 0), e(this, "sendTimer", void 0), this.notify = t;
+var ct = 1e3, lt = 5e3, ut = class {
+	constructor(e) {
+		M(this, "notify", void 0), M(this, "sentAt", -1e3), M(this, "isOn", !1), M(this, "idleTimer", void 0), M(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), rn), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + nn - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), lt), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + ct - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -126,77 +45,77 @@ var nn = 1e3, rn = 5e3, an = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, on = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function sn(e) {
-	let { draft: n, onSend: r, onTyping: a, onKey: o, before: s, after: c, focus: u } = e, d = p(null), f = p(a);
-	f.current = a;
-	let m = _(() => new an((e, t) => f.current?.(e, t)), []), g = n.value;
-	h(() => {
+}, dt = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function en(t) {
+	let { draft: n, onSend: r, onTyping: i, onKey: a, before: s, after: l, focus: u } = t, d = w(null), f = w(i);
+	f.current = i;
+	let p = _(() => new ut((e, t) => f.current?.(e, t)), []), m = n.value;
+	c(() => {
 		let { current: e } = d;
-		e && (e.value !== g && (e.value = g), on || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [g]), i(() => (u && !document.activeElement?.closest("[popover]") && d.current?.focus(), () => m.stop()), []);
-	let v = () => {
+		e && (e.value !== m && (e.value = m), dt || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [m]), o(() => (u && !document.activeElement?.closest("[popover]") && d.current?.focus(), () => p.stop()), []);
+	let h = () => {
 		let e = d.current?.value.trimEnd() ?? "";
-		e.trim() && (n.value = "", m.stop(), r(e), d.current?.focus());
+		e.trim() && (n.value = "", p.stop(), r(e), d.current?.focus());
 	};
-	return l("form", {
-		id: e.formId,
-		class: `composer ${e.class ?? ""}`,
+	return e("form", {
+		id: t.formId,
+		class: `composer ${t.class ?? ""}`,
 		onSubmit: (e) => {
-			e.preventDefault(), v();
+			e.preventDefault(), h();
 		},
 		children: [
 			s,
-			l("textarea", {
+			e("textarea", {
 				ref: d,
-				id: e.id,
-				name: e.name ?? "text",
+				id: t.id,
+				name: t.name ?? "text",
 				rows: 1,
-				disabled: e.disabled,
+				disabled: t.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? j("write.label"),
-				placeholder: e.hint ?? j("write.hint"),
+				"aria-label": t.label ?? b("write.label"),
+				placeholder: t.hint ?? b("write.hint"),
 				enterkeyhint: "send",
-				...e.list ? {
+				...t.list ? {
 					"aria-autocomplete": "list",
-					"aria-controls": e.list.id,
-					"aria-activedescendant": e.list.row
+					"aria-controls": t.list.id,
+					"aria-activedescendant": t.list.row
 				} : {},
 				onInput: ({ currentTarget: e }) => {
-					n.value = e.value, m.typed(e.value);
+					n.value = e.value, p.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!o?.(e) && tn(e) && (e.preventDefault(), v());
+					!a?.(e) && st(e) && (e.preventDefault(), h());
 				}
 			}),
-			c ?? l(t, {
+			l ?? e(g, {
 				type: "submit",
 				primary: !0,
-				iconLabel: j("write.send"),
-				icon: rt,
+				iconLabel: b("write.send"),
+				icon: x,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var cn = new Map(), ln = new O("sessionStorage", "holdfast.tab.");
-function un(e, t) {
-	let n = e.prefix + t, r = cn.get(n);
+var tn = new Map(), nn = new ee("sessionStorage", "holdfast.tab.");
+function rn(e, t) {
+	let n = e.prefix + t, r = tn.get(n);
 	if (r) return r;
-	let i = g(ln.get(n) ?? e.get(t) ?? "");
-	return se(() => {
-		ln.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), cn.set(n, i), i;
+	let i = p(nn.get(n) ?? e.get(t) ?? "");
+	return l(() => {
+		nn.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), tn.set(n, i), i;
 }
 // src/conversation/text/links.ts
-var dn = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, er = String.raw`\p{sc=Latin}\d`, tr = `[${er}-]{1,63}`, nr = String.raw`[${er}][${er}._%+'-]{0,63}@(?:${tr}\.){1,8}\p{sc=Latin}{2,24}`, rr = RegExp(`(${dn})|${nr}`, "giu"), ir = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ar = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${ir}`, "iu"), or = 200, sr = {
+var an = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, B = String.raw`\p{sc=Latin}\d`, on = `[${B}-]{1,63}`, sn = String.raw`[${B}][${B}._%+'-]{0,63}@(?:${on}\.){1,8}\p{sc=Latin}{2,24}`, V = RegExp(`(${an})|${sn}`, "giu"), cn = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ln = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cn}`, "iu"), un = 200, dn = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function cr(e) {
-	let t = ar.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function er(e) {
+	let t = ln.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -204,12 +123,12 @@ function cr(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : sr[r] && i.pop()?.bracket !== sr[r] && (n = t);
+		}) : dn[r] && i.pop()?.bracket !== dn[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function R(e) {
+function H(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -221,218 +140,218 @@ function R(e) {
 		return null;
 	}
 }
-var lr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ur = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, z = (e) => new URL(R(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function dr(e, t) {
+var tr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, nr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, U = (e) => new URL(H(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function rr(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(nr, "gu"))?.some((e) => e !== o)) return !0;
-	let s = z(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && ei(a).some((e) => typeof e != "string" && z(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(lr) ?? []).some((e) => !ur.test(e) && !`.${s}`.endsWith(`.${z(`https://${e}`)}`));
+	if (i && a.match(new RegExp(sn, "gu"))?.some((e) => e !== o)) return !0;
+	let s = U(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && ir(a).some((e) => typeof e != "string" && U(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(tr) ?? []).some((e) => !nr.test(e) && !`.${s}`.endsWith(`.${U(`https://${e}`)}`));
 }
-function ei(e) {
+function ir(e) {
 	let t = [], n = 0;
-	rr.lastIndex = 0;
-	for (let r = 0; r < or; r += 1) {
-		let r = rr.exec(e);
+	V.lastIndex = 0;
+	for (let r = 0; r < un; r += 1) {
+		let r = V.exec(e);
 		if (!r) break;
-		let i = r[1] ? cr(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : R(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? er(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : H(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, rr.lastIndex = n);
+		}), n = r.index + i.length, V.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var B = g(null), ti = 8, ni;
-async function ri() {
-	for (let e = 0; e < ti && !B.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, le).href;
+var W = p(null), ar = 8, or;
+async function sr() {
+	for (let e = 0; e < ar && !W.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ue).href;
 		try {
-			B.value = await import(t);
+			W.value = await import(t);
 		} catch {
-			await ae(de(e));
+			await ae(se(e));
 		}
 	}
-	ni = void 0;
+	or = void 0;
 }
-function V({ href: e, dir: t, children: n }) {
-	return l("a", {
-		href: e,
-		title: e,
-		dir: t,
+function G({ href: t, dir: n, children: r }) {
+	return e("a", {
+		href: t,
+		title: t,
+		dir: n,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
-		children: n
-	});
-}
-function H({ text: e }) {
-	let t = _(() => ei(e), [e]);
-	return l(w, { children: t.map((e, t) => typeof e == "string" ? e : l(V, {
-		href: e.href,
-		dir: "ltr",
-		children: e.text
-	}, t)) });
-}
-function ii(e, t = !1) {
-	if (typeof e == "string") return t ? e : l(H, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? R(e.href ?? "") : null;
-	if (n === "hr") return l("hr", {});
-	if (a && dr(U(e), a)) {
-		let t = l(V, {
-			href: a,
-			dir: "ltr",
-			children: a.replace(/^mailto:/, "")
-		});
-		return [
-			U(e),
-			" (",
-			t,
-			")"
-		];
-	}
-	let o = r.map((e) => ii(e, t || a !== null));
-	return a ? l(V, {
-		href: a,
-		children: o
-	}) : n === "a" ? t || !e.href || e.href === U(e) ? o : [o, ` (${e.href})`] : D(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
-}
-function ai({ text: e, markdown: t }) {
-	let n = t ? B.value?.parse : void 0, r = _(() => n?.(e)?.map((e) => ii(e)) ?? l(H, { text: e }), [e, n]);
-	return l("div", {
-		class: "text",
-		dir: "auto",
 		children: r
 	});
 }
-var U = (e) => typeof e == "string" ? e : e.children.map(U).join("") + ([
+function K({ text: t }) {
+	let n = _(() => ir(t), [t]);
+	return e(f, { children: n.map((t, n) => typeof t == "string" ? t : e(G, {
+		href: t.href,
+		dir: "ltr",
+		children: t.text
+	}, n)) });
+}
+function cr(t, n = !1) {
+	if (typeof t == "string") return n ? t : e(K, { text: t });
+	let { tag: r, children: i, value: a } = t, o = r === "a" && !n ? H(t.href ?? "") : null;
+	if (r === "hr") return e("hr", {});
+	if (o && rr(q(t), o)) {
+		let n = e(G, {
+			href: o,
+			dir: "ltr",
+			children: o.replace(/^mailto:/, "")
+		});
+		return [
+			q(t),
+			" (",
+			n,
+			")"
+		];
+	}
+	let s = i.map((e) => cr(e, n || o !== null));
+	return o ? e(G, {
+		href: o,
+		children: s
+	}) : r === "a" ? n || !t.href || t.href === q(t) ? s : [s, ` (${t.href})`] : O(r, r === "code" || r === "pre" ? { dir: "ltr" } : { value: a }, s);
+}
+function lr({ text: t, markdown: n }) {
+	let r = n ? W.value?.parse : void 0, i = _(() => r?.(t)?.map((e) => cr(e)) ?? e(K, { text: t }), [t, r]);
+	return e("div", {
+		class: "text",
+		dir: "auto",
+		children: i
+	});
+}
+var q = (e) => typeof e == "string" ? e : e.children.map(q).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), oi = (e) => B.value?.parse(e)?.map(U).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), ur = (e) => W.value?.parse(e)?.map(q).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function si({ content: e, given: n, pick: r }) {
-	let { type: i, items: a, multiple: o, button: s } = e, c = ct(a, ({ section: e = "" }) => e), u = (e) => c.map(([t, n]) => l("div", {
+function dr({ content: t, given: n, pick: r }) {
+	let { type: i, items: a, multiple: o, button: s } = t, c = ot(a, ({ section: e = "" }) => e), l = (t) => c.map(([n, r]) => e("div", {
 		class: `picks ${i}`,
-		...t ? {
+		...n ? {
 			role: "group",
-			"aria-label": t
+			"aria-label": n
 		} : {},
-		children: [t && l("b", {
+		children: [n && e("b", {
 			class: "section",
-			children: t
-		}), n.map(e)]
-	}, t));
-	return r ? o ? l("form", {
+			children: n
+		}), r.map(t)]
+	}, n));
+	return r ? o ? e("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && G(() => r({ picked: t }))(e);
+			t.length && J(() => r({ picked: t }))(e);
 		},
-		children: [u((e) => l("label", {
+		children: [l((t) => e("label", {
 			class: "reply",
-			children: [l("input", {
+			children: [e("input", {
 				type: "checkbox",
 				name: "picked",
-				value: e.id
-			}), l(ci, { item: e })]
-		}, e.id)), l(t, {
+				value: t.id
+			}), e(ei, { item: t })]
+		}, t.id)), e(g, {
 			type: "submit",
 			primary: !0,
-			children: s || j("write.send")
+			children: s || b("write.send")
 		})]
-	}) : l("div", {
+	}) : e("div", {
 		class: "rich",
-		children: u((e) => l("button", {
+		children: l((t) => e("button", {
 			type: "button",
 			class: "reply",
-			onClick: G(() => r({ picked: [e.id ?? ""] })),
-			children: [l(ci, { item: e }), l(ie, { mirror: !0 })]
-		}, e.id))
-	}) : l(w, { children: u((e) => l(W, {
-		item: e,
-		isPicked: !!n?.picked?.includes(e.id ?? "")
-	}, e.id)) });
+			onClick: J(() => r({ picked: [t.id ?? ""] })),
+			children: [e(ei, { item: t }), e(ne, { mirror: !0 })]
+		}, t.id))
+	}) : e(f, { children: l((t) => e(ti, {
+		item: t,
+		isPicked: !!n?.picked?.includes(t.id ?? "")
+	}, t.id)) });
 }
-var ci = ({ item: { title: e, text: t } }) => l("span", {
+var ei = ({ item: { title: t, text: n } }) => e("span", {
 	class: "grow",
 	dir: "auto",
-	children: [l("b", { children: e }), t && l("span", {
+	children: [e("b", { children: t }), n && e("span", {
 		class: "soft",
-		children: t
+		children: n
 	})]
 });
-function W({ item: e, isPicked: t }) {
-	return l("span", {
-		class: `reply ${t ? "picked" : ""}`,
+function ti({ item: t, isPicked: n }) {
+	return e("span", {
+		class: `reply ${n ? "picked" : ""}`,
 		dir: "auto",
-		title: e.text,
-		children: [t && l(r, { size: "small" }), e.title]
+		title: t.text,
+		children: [n && e(T, { size: "small" }), t.title]
 	});
 }
-var G = (e) => ({ currentTarget: t }) => {
+var J = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function li({ content: e, pictures: t }) {
-	return l("div", {
+function ni({ content: t, pictures: n }) {
+	return e("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => l("div", {
+		children: t.items.map(({ title: r, text: i, image: a, url: o, file: s }, c) => e("div", {
 			class: "slide",
 			children: [
-				t && l(ta, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? l(ea, {
-					url: a,
-					title: n || di(a)
-				}) : l(ui, {
-					title: n,
-					file: o
+				n && e(oi, { url: a ?? (t.type === "media" ? o : void 0) }),
+				o ? e(ai, {
+					url: o,
+					title: r || ii(o)
+				}) : e(ri, {
+					title: r,
+					file: s
 				}),
-				r && l("span", {
+				i && e("span", {
 					class: "soft",
 					dir: "auto",
-					children: l(H, { text: r })
+					children: e(K, { text: i })
 				})
 			]
-		}, s))
+		}, c))
 	});
 }
-var ui = ({ title: e, file: t }) => l("span", {
+var ri = ({ title: t, file: n }) => e("span", {
 	class: "row",
-	"data-file": t,
-	children: [l(y, {}), l("b", {
-		dir: "auto",
-		children: e
-	})]
-}), di = (e) => {
-	let t = R(e);
-	return t ? new URL(t).host : e;
-};
-function ea({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? l("a", {
-		class: "reply",
-		href: e,
-		target: "_blank",
-		rel: "noopener noreferrer nofollow",
-		title: e,
-		children: [
-			l(te, { size: "small" }),
-			l("span", {
-				class: "grow",
-				dir: "auto",
-				children: t
-			}),
-			l(ie, { mirror: !0 })
-		]
-	}) : l("span", {
+	"data-file": n,
+	children: [e(F, {}), e("b", {
 		dir: "auto",
 		children: t
+	})]
+}), ii = (e) => {
+	let t = H(e);
+	return t ? new URL(t).host : e;
+};
+function ai({ url: t, title: n }) {
+	return /^https:\/\//i.test(t) ? e("a", {
+		class: "reply",
+		href: t,
+		target: "_blank",
+		rel: "noopener noreferrer nofollow",
+		title: t,
+		children: [
+			e(ie, { size: "small" }),
+			e("span", {
+				class: "grow",
+				dir: "auto",
+				children: n
+			}),
+			e(ne, { mirror: !0 })
+		]
+	}) : e("span", {
+		dir: "auto",
+		children: n
 	});
 }
-function ta({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : l("img", {
-		src: e,
+function oi({ url: t }) {
+	return !t || !/^https:\/\//i.test(t) ? null : e("img", {
+		src: t,
 		alt: "",
 		loading: "lazy",
 		referrerpolicy: "no-referrer",
@@ -442,175 +361,175 @@ function ta({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var na = {
+var si = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, ra = {
+}, ci = {
 	email: "email",
 	phone: "tel"
-}, ia = ({ at: e = "", minutes: t }) => t ? `${A(e)} – ${A(Date.parse(e) + t * 6e4)}` : A(e), aa = {
-	quick_replies: si,
-	list: si,
-	time: function({ content: e, given: t, pick: n }) {
-		return l("div", {
+}, li = ({ at: e = "", minutes: t }) => t ? `${y(e)} – ${y(Date.parse(e) + t * 6e4)}` : y(e), ui = {
+	quick_replies: dr,
+	list: dr,
+	time: function({ content: t, given: n, pick: r }) {
+		return e("div", {
 			class: "rich",
-			children: ct(e.items, ({ at: e = "" }) => et(e)).map(([e, r]) => l("div", {
+			children: ot(t.items, ({ at: e = "" }) => re(e)).map(([t, i]) => e("div", {
 				class: "picks times",
 				role: "group",
-				"aria-label": e,
-				children: [l("b", {
+				"aria-label": t,
+				children: [e("b", {
 					class: "section",
-					children: e
-				}), r.map((e) => n ? l("button", {
+					children: t
+				}), i.map((t) => r ? e("button", {
 					type: "button",
 					class: "reply",
-					title: F(e.at ?? ""),
-					onClick: G(() => n({ picked: [e.id ?? ""] })),
-					children: ia(e)
-				}, e.id) : l(W, {
-					item: { title: ia(e) },
-					isPicked: !!t?.picked?.includes(e.id ?? "")
-				}, e.id))]
-			}, e))
+					title: R(t.at ?? ""),
+					onClick: J(() => r({ picked: [t.id ?? ""] })),
+					children: li(t)
+				}, t.id) : e(ti, {
+					item: { title: li(t) },
+					isPicked: !!n?.picked?.includes(t.id ?? "")
+				}, t.id))]
+			}, t))
 		});
 	},
 	cards: 
 	// src/conversation/content/Cards.tsx
-	function({ content: e, given: t, pick: n, pictures: r }) {
-		return l("ul", {
+	function({ content: t, given: n, pick: r, pictures: i }) {
+		return e("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => l("li", {
+			children: t.items.map(({ title: t, text: a, image: o, actions: s = [] }, c) => e("li", {
 				class: "slide",
 				children: [
-					r && l(ta, { url: a }),
-					l("b", {
+					i && e(oi, { url: o }),
+					e("b", {
 						dir: "auto",
-						children: e
+						children: t
 					}),
-					i && l("span", {
+					a && e("span", {
 						class: "soft",
 						dir: "auto",
-						children: l(H, { text: i })
+						children: e(K, { text: a })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? l(ea, {
-						url: i,
-						title: r
-					}, r) : n ? l("button", {
+					s.map(({ id: t = "", title: i = "", url: a }) => a ? e(ai, {
+						url: a,
+						title: i
+					}, i) : r ? e("button", {
 						type: "button",
 						class: "reply",
-						onClick: G(() => n({ picked: [e] })),
-						children: r
-					}, e) : l(W, {
-						item: { title: r },
-						isPicked: !!t?.picked?.includes(e)
-					}, e))
+						onClick: J(() => r({ picked: [t] })),
+						children: i
+					}, t) : e(ti, {
+						item: { title: i },
+						isPicked: !!n?.picked?.includes(t)
+					}, t))
 				]
-			}, s))
+			}, c))
 		});
 	},
-	form: function({ content: e, given: n, pick: r }) {
-		let { items: i, button: a } = e;
-		return r ? l("form", {
+	form: function({ content: t, given: n, pick: i }) {
+		let { items: a, button: o } = t;
+		return i ? e("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), n = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(n).length && G(() => r({ values: n }))(e);
+				Object.keys(n).length && J(() => i({ values: n }))(e);
 			},
-			children: [i.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => l(oe, {
-				name: e,
-				label: t,
-				hint: n ?? (i ? void 0 : j("form.optional")),
-				required: i,
-				type: na[r] ?? "text",
-				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: ra[r] ?? "on",
-				choices: r === "choice" ? a?.map((e) => ({
+			children: [a.map(({ id: t = "", title: n, text: i, input: a = "text", required: o = !1, choices: s }) => e(r, {
+				name: t,
+				label: n,
+				hint: i ?? (o ? void 0 : b("form.optional")),
+				required: o,
+				type: si[a] ?? "text",
+				inputMode: a === "number" ? "decimal" : void 0,
+				autocomplete: ci[a] ?? "on",
+				choices: a === "choice" ? s?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: j("form.choose")
-			}, e)), l(t, {
+				emptyLabel: b("form.choose")
+			}, t)), e(g, {
 				type: "submit",
 				primary: !0,
-				children: a || j("write.send")
+				children: o || b("write.send")
 			})]
-		}) : l("dl", {
+		}) : e("dl", {
 			class: "filled",
-			children: i.map(({ id: e = "", title: t }) => l("div", { children: [l("dt", {
+			children: a.map(({ id: t = "", title: r }) => e("div", { children: [e("dt", {
 				dir: "auto",
-				children: t
-			}), l("dd", {
+				children: r
+			}), e("dd", {
 				dir: "auto",
-				children: n?.values?.[e] ?? "…"
-			})] }, e))
+				children: n?.values?.[t] ?? "…"
+			})] }, t))
 		});
 	},
-	link: li,
-	media: li
+	link: ni,
+	media: ni
 };
-function K({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = aa[e.type];
-	return i ? l(i, {
-		content: e,
-		given: t,
-		pick: n,
-		pictures: r
+function di({ content: t, given: n, pick: r, pictures: i = !1 }) {
+	let a = ui[t.type];
+	return a ? e(a, {
+		content: t,
+		given: n,
+		pick: r,
+		pictures: i
 	}) : null;
 }
-function oa({ event: e, model: t, customer: n }) {
-	let { content: r, seq: i } = e;
-	if (!r) return null;
-	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return l(K, {
-		content: r,
-		given: o
+function ea({ event: t, model: n, customer: r }) {
+	let { content: i, seq: a } = t;
+	if (!i) return null;
+	let o = n.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === a && t !== "refused"), s = n.answers.value.get(a) ?? o?.frame.answer;
+	if (!r) return e(di, {
+		content: i,
+		given: s
 	});
-	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
-	return s && ![
+	let c = r === "over" || !!s || i.type === "quick_replies" && n.hasSentSince(a);
+	return c && ![
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : l(K, {
-		content: r,
-		given: o,
-		pick: s ? void 0 : (e) => n(ot(r, e), {
-			to: i,
+	].includes(i.type) ? null : e(di, {
+		content: i,
+		given: s,
+		pick: c ? void 0 : (e) => r(it(i, e), {
+			to: a,
 			...e
 		}),
 		pictures: !0
 	});
 }
 // src/conversation/files/Attach.tsx
-function sa({ model: e, audience: n = "all", low: r = !1 }) {
-	let { files: a } = e, o = p(null), s = !!a?.limits.value?.allowed, c = p(n);
-	return c.current = n, i(() => void a?.loadLimits(), [a]), i(() => {
-		let e = o.current?.closest("section");
-		if (a && e && s) return la(e, (e) => a.add(e, c.current));
-	}, [a, s]), !a || !s ? null : l(w, { children: [l("input", {
-		ref: o,
+function ta({ model: t, audience: n = "all", low: r = !1 }) {
+	let { files: i } = t, a = w(null), s = !!i?.limits.value?.allowed, c = w(n);
+	return c.current = n, o(() => void i?.loadLimits(), [i]), o(() => {
+		let e = a.current?.closest("section");
+		if (i && e && s) return ra(e, (e) => i.add(e, c.current));
+	}, [i, s]), !i || !s ? null : e(f, { children: [e("input", {
+		ref: a,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		accept: a.limits.value?.types.join(","),
+		accept: i.limits.value?.types.join(","),
 		onChange: ({ currentTarget: e }) => {
-			a.add(e.files ?? [], n), e.value = "";
+			i.add(e.files ?? [], n), e.value = "";
 		}
-	}), l(t, {
+	}), e(g, {
 		bare: !0,
 		small: r,
 		class: "attach",
-		iconLabel: j("file.send"),
+		iconLabel: b("file.send"),
 		icon: d,
-		onClick: () => o.current?.click()
+		onClick: () => a.current?.click()
 	})] });
 }
-var ca = (e) => [...e?.files ?? []];
-function la(e, t) {
+var na = (e) => [...e?.files ?? []];
+function ra(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ca(e.clipboardData);
+		let n = na(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -618,707 +537,707 @@ function la(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ca(e.dataTransfer);
+		let n = na(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var ua = [
+var ia = [
 	410,
 	413,
 	415,
 	422
 ];
-function da({ model: e }) {
-	let { files: t } = e;
-	return t?.uploads.value.length ? l("div", {
+function aa({ model: t }) {
+	let { files: n } = t;
+	return n?.uploads.value.length ? e("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": j("file.pending"),
-		children: t.uploads.value.map((t) => l(eo, {
-			upload: t,
-			model: e
-		}, t.id))
+		"aria-label": b("file.pending"),
+		children: n.uploads.value.map((n) => e(oa, {
+			upload: n,
+			model: t
+		}, n.id))
 	}) : null;
 }
-function eo({ upload: { id: e, file: n, sent: r, audience: i, error: a }, model: s }) {
-	let c = o(n.name), u = () => s.files?.cancel(e);
-	return l("div", {
-		class: `message mine last ${a ? "refused" : "sending"} ${i === "all" ? "" : "hushed"}`,
-		children: [l("div", {
+function oa({ upload: { id: t, file: r, sent: i, audience: a, error: o }, model: s }) {
+	let c = h(r.name), l = () => s.files?.cancel(t);
+	return e("div", {
+		class: `message mine last ${o ? "refused" : "sending"} ${a === "all" ? "" : "hushed"}`,
+		children: [e("div", {
 			class: "what file",
 			children: [
-				l(y, { size: "large" }),
-				l("span", {
+				e(F, { size: "large" }),
+				e("span", {
 					class: "cut grow",
 					dir: "auto",
-					children: n.name
+					children: r.name
 				}),
-				!a && l(t, {
+				!o && e(g, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: j("file.cancel", { file: c }),
-					icon: E,
-					onClick: u
+					iconLabel: b("file.cancel", { file: c }),
+					icon: u,
+					onClick: l
 				}),
-				!a && l("progress", {
-					max: n.size || 1,
-					value: r,
-					"aria-label": j("file.progress", { file: c })
+				!o && e("progress", {
+					max: r.size || 1,
+					value: i,
+					"aria-label": b("file.progress", { file: c })
 				})
 			]
-		}), a ? l("div", {
+		}), o ? e("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				l("p", { children: nt(a) }),
-				!ua.includes(a.status ?? 0) && l(t, {
-					onClick: () => s.files?.retry(e),
-					children: j("file.again")
+				e("p", { children: n(o) }),
+				!ia.includes(o.status ?? 0) && e(g, {
+					onClick: () => s.files?.retry(t),
+					children: b("file.again")
 				}),
-				l(t, {
+				e(g, {
 					bare: !0,
-					onClick: u,
-					children: j("talk.throwAway")
+					onClick: l,
+					children: b("talk.throwAway")
 				})
 			]
-		}) : l("span", {
+		}) : e("span", {
 			class: "at",
-			children: n.size > 0 && j("file.sent", {
-				sent: I(r),
-				all: I(n.size)
+			children: r.size > 0 && b("file.sent", {
+				sent: L(i),
+				all: L(r.size)
 			})
 		})]
 	});
 }
 // src/conversation/Pending.tsx
-function to({ model: e, onEdit: t, explain: n = nt, describeWrite: r = () => "", actions: i, id: a }) {
-	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return l("div", {
+function sa({ model: t, onEdit: r, explain: i = n, describeWrite: a = () => "", actions: o, id: s }) {
+	let c = t.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
+	return e("div", {
 		class: "pending",
-		id: a,
+		id: s,
 		role: "group",
-		"aria-label": j("talk.pending"),
-		children: o.map((a) => {
-			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return l("div", {
-				class: `message mine last ${a.state}`,
-				"data-id": a.frame.id,
+		"aria-label": b("talk.pending"),
+		children: c.map((n) => {
+			let s = n.frame.text ?? a(n), c = n.state === "refused";
+			return e("div", {
+				class: `message mine last ${n.state}`,
+				"data-id": n.frame.id,
 				children: [
-					l("div", {
+					e("div", {
 						class: "what",
-						...s ? { tabIndex: 0 } : {},
-						children: l("p", {
+						...c ? { tabIndex: 0 } : {},
+						children: e("p", {
 							class: "text",
 							dir: "auto",
-							children: l(H, { text: a.frame.content ? L(o, a.frame.content) : o })
+							children: e(K, { text: n.frame.content ? z(s, n.frame.content) : s })
 						})
 					}),
-					s ? l(no, {
-						entry: a,
-						reason: n(a.refusal ?? {}, a),
-						model: e,
-						onEdit: t
-					}) : l("span", {
+					c ? e(ca, {
+						entry: n,
+						reason: i(n.refusal ?? {}, n),
+						model: t,
+						onEdit: r
+					}) : e("span", {
 						class: "at state",
-						children: [l(x, { size: "small" }), j("talk.sending")]
+						children: [e(ce, { size: "small" }), b("talk.sending")]
 					}),
-					i?.(a)
+					o?.(n)
 				]
-			}, a.frame.id);
+			}, n.frame.id);
 		})
 	});
 }
-function no({ entry: e, reason: n, model: r, onEdit: i }) {
-	return l("div", {
+function ca({ entry: t, reason: n, model: r, onEdit: i }) {
+	return e("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			l("p", { children: n }),
-			e.frame.text !== void 0 && l(t, {
+			e("p", { children: n }),
+			t.frame.text !== void 0 && e(g, {
 				class: "take-back",
-				onClick: () => i(r.withdraw(e), e),
-				children: j("talk.takeBack")
+				onClick: () => i(r.withdraw(t), t),
+				children: b("talk.takeBack")
 			}),
-			l(t, {
+			e(g, {
 				bare: !0,
 				class: "throw-away",
-				onClick: () => r.withdraw(e),
-				children: j("talk.throwAway")
+				onClick: () => r.withdraw(t),
+				children: b("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var ro = {
+var la = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function q(e) {
-	return o(e?.nick || j("talk.someone"));
+function Y(e) {
+	return h(e?.nick || b("talk.someone"));
 }
-var io = (e, t) => {
+var ua = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : j(e, { name: q(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : b(e, { name: Y(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return j("talk.retracted");
-		case "closed": return j(ro[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? j("talk.renamed", { name: o(e.nick) }) : e.kind === "file" ? j("talk.file", {
-			name: q(t.party(e.by)),
-			file: o(e.name)
+		case "message_deleted": return b("talk.retracted");
+		case "closed": return b(la[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? b("talk.renamed", { name: h(e.nick) }) : e.kind === "file" ? b("talk.file", {
+			name: Y(t.party(e.by)),
+			file: h(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function ao({ model: e }) {
-	return l("div", {
+function da({ model: t }) {
+	return e("div", {
 		class: "writing",
-		children: [...e.typists.value].map(([t, n]) => {
-			let r = e.parties.value.get(t);
-			return l("div", {
+		children: [...t.typists.value].map(([n, r]) => {
+			let i = t.parties.value.get(n);
+			return e("div", {
 				class: "message theirs last",
-				children: [l(P, {
-					name: r?.nick ?? "",
-					highlighted: r?.role !== "customer"
-				}), l("div", {
+				children: [e(m, {
+					name: i?.nick ?? "",
+					highlighted: i?.role !== "customer"
+				}), e("div", {
 					class: "what",
-					children: [l("span", {
+					children: [e("span", {
 						class: "unseen",
-						children: j("talk.typing", { name: q(r) })
-					}), n ? l("span", {
+						children: b("talk.typing", { name: Y(i) })
+					}), r ? e("span", {
 						class: "preview",
 						dir: "auto",
-						children: n
-					}) : l("span", {
+						children: r
+					}) : e("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							l("i", {}),
-							l("i", {}),
-							l("i", {})
+							e("i", {}),
+							e("i", {}),
+							e("i", {})
 						]
 					})]
 				})]
-			}, t);
+			}, n);
 		})
 	});
 }
 // src/conversation/timeline/Author.tsx
-function oo({ label: e, by: t, model: n }) {
-	return e ? l("p", {
+function eo({ label: t, by: n, model: r }) {
+	return t ? e("p", {
 		class: "author",
-		children: e
-	}) : l("span", {
+		children: t
+	}) : e("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? j("talk.you") : q(n.parties.value.get(t ?? 0)), ": "]
+		children: [r.isMine(n) ? b("talk.you") : Y(r.parties.value.get(n ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var so = [
+var to = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function co({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: s }) {
-	let { name: u, bytes: d, mime: f, seq: p, by: m, at: h } = e, g = t.isMine(m), _ = c(!1), v = () => t.files?.link(p, !0).then(({ url: e }) => {
+function no({ event: t, model: n, isGone: r, whisper: i, author: a, isStaff: o, children: s }) {
+	let { name: c, bytes: l, mime: u, seq: d, by: f, at: p } = t, g = n.isMine(f), _ = N(!1), v = () => n.files?.link(d, !0).then(({ url: e }) => {
 		_.value = !1, location.assign(`${e}?download=1`);
-	}, () => _.value = !0), b = so.includes(f) && !!t.files && !_.value;
-	return l("div", {
-		class: `message shared last ${r ? "whisper" : g ? "mine" : `theirs ${t.party(m)?.role ?? ""}`}`,
-		"data-seq": p,
-		"data-id": e.id,
+	}, () => _.value = !0), x = to.includes(u) && !!n.files && !_.value;
+	return e("div", {
+		class: `message shared last ${i ? "whisper" : g ? "mine" : `theirs ${n.party(f)?.role ?? ""}`}`,
+		"data-seq": d,
+		"data-id": t.id,
 		children: [
-			r && l(k, {}),
-			!r && !g && l(P, {
-				name: t.party(m)?.nick ?? "",
+			i && e(de, {}),
+			!i && !g && e(m, {
+				name: n.party(f)?.nick ?? "",
 				highlighted: !0
 			}),
-			l("div", {
-				class: `what ${b && !n ? "picture" : "file"}`,
+			e("div", {
+				class: `what ${x && !r ? "picture" : "file"}`,
 				children: [
-					r ? l("b", { children: r }) : l(oo, {
-						label: i,
-						by: m,
-						model: t
+					i ? e("b", { children: i }) : e(eo, {
+						label: a,
+						by: f,
+						model: n
 					}),
-					n ? l("p", {
+					r ? e("p", {
 						class: "soft",
-						children: j("file.gone", { file: o(u) })
-					}) : b ? l(lo, {
-						seq: p,
-						name: u,
-						model: t,
+						children: b("file.gone", { file: h(c) })
+					}) : x ? e(ro, {
+						seq: d,
+						name: c,
+						model: n,
 						onError: () => _.value = !0
-					}) : l("button", {
+					}) : e("button", {
 						type: "button",
 						class: "open",
 						onClick: v,
-						disabled: !t.files,
+						disabled: !n.files,
 						children: [
-							l(y, { size: "large" }),
-							l("span", {
+							e(F, { size: "large" }),
+							e("span", {
 								class: "cut",
 								dir: "auto",
-								children: u
+								children: c
 							}),
-							l("span", {
+							e("span", {
 								class: "soft",
-								children: I(d)
+								children: L(l)
 							}),
-							t.files && l(ue, {}),
-							t.files && l("span", {
+							n.files && e(k, {}),
+							n.files && e("span", {
 								class: "unseen",
-								children: j("file.save")
+								children: b("file.save")
 							})
 						]
 					}),
 					s,
-					_.value && !n && l("p", {
+					_.value && !r && e("p", {
 						class: "trouble",
-						children: j("file.trouble")
+						children: b("file.trouble")
 					})
 				]
 			}),
-			l("span", {
+			e("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (g || a) && l(uo, {
-					seq: p,
-					name: u,
-					model: t
-				}), l("time", {
-					dateTime: h,
-					title: F(h),
-					children: A(h)
+				children: [!r && n.files?.through === "" && (g || o) && e(io, {
+					seq: d,
+					name: c,
+					model: n
+				}), e("time", {
+					dateTime: p,
+					title: R(p),
+					children: y(p)
 				})]
 			})
 		]
 	});
 }
-function lo({ seq: e, name: t, model: n, onError: r }) {
-	let a = c(""), s = c(0), u = (t) => n.files?.link(e, t).then((e) => a.value = e.url, r);
-	i(() => void u(!1), [e]);
-	let d = (t) => {
-		if (t.button > 1) return;
-		t.preventDefault();
-		let i = window.open("about:blank");
-		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
-			i?.close(), r();
+function ro({ seq: t, name: n, model: r, onError: i }) {
+	let a = N(""), s = N(0), c = (e) => r.files?.link(t, e).then((e) => a.value = e.url, i);
+	o(() => void c(!1), [t]);
+	let l = (e) => {
+		if (e.button > 1) return;
+		e.preventDefault();
+		let n = window.open("about:blank");
+		n && (n.opener = null), r.files?.link(t, !0).then((e) => n ? n.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			n?.close(), i();
 		});
-	}, f = () => n.files?.link(e).then((e) => a.value = e.url, () => {});
-	return l("a", {
+	}, u = () => r.files?.link(t).then((e) => a.value = e.url, () => {});
+	return e("a", {
 		href: a.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		onClick: d,
-		onAuxClick: d,
-		onPointerEnter: f,
-		onFocus: f,
-		"aria-label": j("file.open", { file: o(t) }),
-		children: l("img", {
+		onClick: l,
+		onAuxClick: l,
+		onPointerEnter: u,
+		onFocus: u,
+		"aria-label": b("file.open", { file: h(n) }),
+		children: e("img", {
 			src: a.value || void 0,
-			alt: t,
+			alt: n,
 			onLoad: () => s.value = 0,
 			onError: () => {
-				a.value && (s.value += 1, s.value > 1 ? r() : u(!0));
+				a.value && (s.value += 1, s.value > 1 ? i() : c(!0));
 			}
 		})
 	});
 }
-function uo({ seq: e, name: n, model: r }) {
-	let i = c(!1), a = () => {
-		i.value && r.files?.remove(e).catch(() => i.value = !1), i.value = !0;
+function io({ seq: t, name: n, model: r }) {
+	let i = N(!1), a = () => {
+		i.value && r.files?.remove(t).catch(() => i.value = !1), i.value = !0;
 	};
-	return i.value ? l(t, {
+	return i.value ? e(g, {
 		small: !0,
 		class: "remove",
 		onClick: a,
 		onBlur: () => i.value = !1,
-		children: j("file.sure")
-	}) : l(t, {
+		children: b("file.sure")
+	}) : e(g, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: j("file.remove", { file: o(n) }),
-		icon: E,
+		iconLabel: b("file.remove", { file: h(n) }),
+		icon: u,
 		onClick: a
 	});
 }
 // src/conversation/timeline/Day.tsx
-var J = g(Date.now());
+var ao = p(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(J.value).getDate() && (J.value = Date.now());
+	new Date().getDate() !== new Date(ao.value).getDate() && (ao.value = Date.now());
 }, 3e4);
-function es({ at: e }) {
-	return l("p", {
+function oo({ at: t }) {
+	return e("p", {
 		class: "day",
-		children: et(e, J.value)
+		children: re(t, ao.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function ts({ event: e, model: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return l(w, { children: [l(ai, {
-		text: i ? i.text : r,
-		markdown: o
-	}), i && l("p", {
+function so({ event: t, model: n, original: r, shown: i = t.text }) {
+	let a = r && n.originals.value.get(t.seq), o = n.party(t.by)?.role, s = t.by === void 0 || o !== void 0 && o !== "customer";
+	return e(f, { children: [e(lr, {
+		text: a ? a.text : i,
+		markdown: s
+	}), a && e("p", {
 		class: "original",
-		children: n(i.until)
+		children: r(a.until)
 	})] });
 }
-var ns = ({ at: e }) => l("time", {
-	dateTime: e,
-	title: F(e),
-	children: A(e)
+var co = ({ at: t }) => e("time", {
+	dateTime: t,
+	title: R(t),
+	children: y(t)
 });
-function rs({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
-	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return l(as, {
-		event: o,
-		to: r,
-		model: t,
-		original: a
+function lo({ row: n, model: r, customer: i, whisper: a, author: o, original: s }) {
+	let { event: c, mine: l, last: u } = n;
+	if (a !== null) return e(es, {
+		event: c,
+		to: a,
+		model: r,
+		original: s
 	});
-	let u = t.parties.value.get(o.by ?? 0), d = o.type === "message" ? o.content : void 0, p = o.type === "message" && l(oa, {
-		event: o,
-		model: t,
-		customer: n
-	}), m = !u || u.role === "bot" || u.role === "flow", h = s ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
-	return l("div", {
-		class: `message ${h} ${c ? "last" : ""}`,
-		"data-seq": o.seq,
-		"data-id": o.id,
+	let d = r.parties.value.get(c.by ?? 0), f = c.type === "message" ? c.content : void 0, p = c.type === "message" && e(ea, {
+		event: c,
+		model: r,
+		customer: i
+	}), h = !d || d.role === "bot" || d.role === "flow", g = l ? "mine" : `theirs ${!d || d.role === "flow" ? "system" : d.role}`;
+	return e("div", {
+		class: `message ${g} ${u ? "last" : ""}`,
+		"data-seq": c.seq,
+		"data-id": c.id,
 		children: [
-			!s && (c ? l(P, {
-				name: u?.nick ?? "",
-				highlighted: !m,
-				...m ? { icon: f } : {}
-			}) : l("span", { class: "face none" })),
-			l("div", {
+			!l && (u ? e(m, {
+				name: d?.nick ?? "",
+				highlighted: !h,
+				...h ? { icon: t } : {}
+			}) : e("span", { class: "face none" })),
+			e("div", {
 				class: "what",
 				children: [
-					l(oo, {
-						label: i,
-						by: o.by,
-						model: t
+					e(eo, {
+						label: o,
+						by: c.by,
+						model: r
 					}),
-					l(ts, {
-						event: o,
-						model: t,
-						original: a,
-						shown: d ? L(o.text, d) : o.text
+					e(so, {
+						event: c,
+						model: r,
+						original: s,
+						shown: f ? z(c.text, f) : c.text
 					}),
-					!n && p
+					!i && p
 				]
 			}),
-			n && p,
-			l("span", {
+			i && p,
+			e("span", {
 				class: "at",
-				children: [s && l(is, {
-					seq: o.seq,
-					model: t
-				}), l(ns, { at: o.at })]
+				children: [l && e(uo, {
+					seq: c.seq,
+					model: r
+				}), e(co, { at: c.at })]
 			})
 		]
 	});
 }
-function is({ seq: e, model: t }) {
-	let n = t.read.value >= e;
-	return l(w, { children: [l(n ? C : r, { size: "small" }), l("span", {
+function uo({ seq: t, model: n }) {
+	let r = n.read.value >= t;
+	return e(f, { children: [e(r ? a : T, { size: "small" }), e("span", {
 		class: "mark",
-		children: j(n ? "talk.read" : "talk.sent")
+		children: b(r ? "talk.read" : "talk.sent")
 	})] });
 }
-function as({ event: e, to: t, ...n }) {
-	return l("div", {
-		class: `message whisper ${e.type}`,
-		"data-seq": e.seq,
-		"data-id": e.id,
+function es({ event: t, to: n, ...r }) {
+	return e("div", {
+		class: `message whisper ${t.type}`,
+		"data-seq": t.seq,
+		"data-id": t.id,
 		children: [
-			l(k, {}),
-			l("div", {
+			e(de, {}),
+			e("div", {
 				class: "what",
-				children: [l("b", { children: t }), l(ts, {
-					event: e,
-					...n
+				children: [e("b", { children: n }), e(so, {
+					event: t,
+					...r
 				})]
 			}),
-			l("span", {
+			e("span", {
 				class: "at",
-				children: l(ns, { at: e.at })
+				children: e(co, { at: t.at })
 			})
 		]
 	});
 }
-function os({ event: e, model: t }) {
-	let { url: n } = e;
-	return l("p", {
+function ts({ event: t, model: n }) {
+	let { url: r } = t;
+	return e("p", {
 		class: "event",
-		"data-seq": e.seq,
+		"data-seq": t.seq,
 		children: [
-			j("talk.shared", { name: t.isMine(e.by) ? j("talk.you") : q(t.parties.value.get(e.by ?? 0)) }),
+			b("talk.shared", { name: n.isMine(t.by) ? b("talk.you") : Y(n.parties.value.get(t.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? l("a", {
-				href: n,
+			/^https?:\/\//i.test(r) ? e("a", {
+				href: r,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
-				children: n
-			}) : l("span", {
+				children: r
+			}) : e("span", {
 				dir: "auto",
-				children: n
+				children: r
 			})
 		]
 	});
 }
 // src/conversation/timeline/rows.ts
-var Y = (e) => `e${e.seq}`;
-function ss(e, { model: t, describe: n, unread: r }) {
+var X = (e) => `e${e.seq}`;
+function ns(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = cs(s, t, n, a);
-		e && (o && re(o.at, s.at) === 0 || i.push({
+		let e = rs(s, t, n, a);
+		e && (o && A(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), ls(i.at(-1), e), i.push(e), o = s);
+		}), is(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function cs(e, t, n, r) {
+function rs(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: Y(e),
+		key: X(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: Y(e),
+		key: X(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: Y(e),
+		key: X(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: Y(e),
+		key: X(e),
 		event: e,
 		text: i
 	};
 }
-function ls(e, t) {
+function is(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var X = 120, us = 80;
-function ds({ model: e, events: t = e.events, Row: r = ec, describe: a = io, whisper: o, author: s, original: u, customer: d, unread: f, pinned: m = 0, id: g, children: v }) {
-	let y = p(null), b = p(!0), x = p(0), S = p(0), C = c(X), w = !!d, T = _(() => n(() => (e.parties.value, ss(w ? tt(t.value) : t.value, {
-		model: e,
-		describe: (t) => a(t, e),
+var Z = 120, as = 80;
+function os({ model: t, events: n = t.events, Row: r = ss, describe: a = ua, whisper: s, author: l, original: u, customer: d, unread: f, pinned: p = 0, id: m, children: h }) {
+	let g = w(null), v = w(!0), y = w(0), x = w(0), S = N(Z), C = !!d, T = _(() => i(() => (t.parties.value, ns(C ? et(n.value) : n.value, {
+		model: t,
+		describe: (e) => a(e, t),
 		unread: f
 	}))), [
-		e,
 		t,
+		n,
 		a,
 		f,
-		w
-	]), E = _(() => n(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, D = T.value.slice(-C.value - m), O = D.length < T.value.length, k = () => {
-		let { current: e } = y;
-		e && b.current && !m && (e.scrollTop = e.scrollHeight);
+		C
+	]), E = _(() => i(() => t.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [t]).value, D = T.value.slice(-S.value - p), O = D.length < T.value.length, k = () => {
+		let { current: e } = g;
+		e && v.current && !p && (e.scrollTop = e.scrollHeight);
 	}, A = () => {
-		let { current: e } = y;
-		e && O && (S.current = e.scrollHeight - e.scrollTop, C.value += X);
+		let { current: e } = g;
+		e && O && (x.current = e.scrollHeight - e.scrollTop, S.value += Z);
 	};
-	return h(() => {
-		y.current && S.current && (y.current.scrollTop = y.current.scrollHeight - S.current), S.current = 0;
-	}, [C.value]), h(() => {
-		E && (b.current = !0);
-	}, [E]), h(k), h(() => void (B.peek() ? Promise.resolve() : ni ??= ri()), []), i(() => {
-		let { current: e } = y;
+	return c(() => {
+		g.current && x.current && (g.current.scrollTop = g.current.scrollHeight - x.current), x.current = 0;
+	}, [S.value]), c(() => {
+		E && (v.current = !0);
+	}, [E]), c(k), c(() => void (W.peek() ? Promise.resolve() : or ??= sr()), []), o(() => {
+		let { current: e } = g;
 		if (!e) return;
 		let t = new ResizeObserver(k);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [m]), l("section", {
+	}, [p]), e("section", {
 		class: "roll",
-		ref: y,
+		ref: g,
 		onScroll: () => {
-			let { current: e } = y;
+			let { current: e } = g;
 			if (!e) return;
-			let t = e.scrollTop < x.current;
-			x.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < us;
-			b.current = n || b.current && !t, e.scrollTop < us ? A() : b.current && C.value > X && (C.value = X);
+			let t = e.scrollTop < y.current;
+			y.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < as;
+			v.current = n || v.current && !t, e.scrollTop < as ? A() : v.current && S.value > Z && (S.value = Z);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": j("talk.messages"),
-		children: l("div", {
-			class: s ? "flow authored" : "flow",
+		"aria-label": b("talk.messages"),
+		children: e("div", {
+			class: l ? "flow authored" : "flow",
 			children: [
-				O && l("button", {
+				O && e("button", {
 					type: "button",
 					class: "button bare earlier",
 					onClick: A,
-					children: j("talk.earlier")
+					children: b("talk.earlier")
 				}),
-				l("div", {
+				e("div", {
 					class: "log",
-					id: g,
+					id: m,
 					role: "log",
-					"aria-label": j("talk.messages"),
+					"aria-label": b("talk.messages"),
 					"aria-relevant": "additions",
-					children: D.map((t) => l(r, {
-						row: t,
-						model: e,
-						whisper: o,
-						author: s,
+					children: D.map((n) => e(r, {
+						row: n,
+						model: t,
+						whisper: s,
+						author: l,
 						original: u,
 						customer: d
-					}, t.key))
+					}, n.key))
 				}),
-				v
+				h
 			]
 		})
 	});
 }
-function ec({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
-	switch (e.kind) {
-		case "day": return l(es, { at: e.at });
-		case "new": return l("p", {
+function ss({ row: t, model: n, whisper: r, author: i, original: a, customer: o }) {
+	switch (t.kind) {
+		case "day": return e(oo, { at: t.at });
+		case "new": return e("p", {
 			class: "fresh",
-			children: j("talk.new")
+			children: b("talk.new")
 		});
-		case "line": return l("p", {
-			class: `event ${e.event.type}`,
-			"data-seq": e.event.seq,
-			children: e.text
+		case "line": return e("p", {
+			class: `event ${t.event.type}`,
+			"data-seq": t.event.seq,
+			children: t.text
 		});
-		case "link": return l(os, {
-			event: e.event,
-			model: t
+		case "link": return e(ts, {
+			event: t.event,
+			model: n
 		});
-		case "file": return l(co, {
-			event: e.event,
-			isGone: e.isGone,
-			model: t,
-			isStaff: !!n,
-			author: r?.(e.event, t),
-			whisper: n?.(e, t) ?? null
+		case "file": return e(no, {
+			event: t.event,
+			isGone: t.isGone,
+			model: n,
+			isStaff: !!r,
+			author: i?.(t.event, n),
+			whisper: r?.(t, n) ?? null
 		});
-		case "message": return l(rs, {
-			row: e,
-			model: t,
-			customer: a,
-			whisper: n?.(e, t) ?? null,
-			author: r?.(e.event, t),
-			original: i
+		case "message": return e(lo, {
+			row: t,
+			model: n,
+			customer: o,
+			whisper: r?.(t, n) ?? null,
+			author: i?.(t.event, n),
+			original: a
 		});
 	}
 }
 // src/conversation/staff.ts
-var tc = (e, t) => {
+var cs = (e, t) => {
 	switch (e.type) {
-		case "queued": return M("event.queued", { queue: e.queue });
-		case "offered": return M("event.offered", { agent: e.agent });
-		case "assigned": return M("event.assigned", { agent: e.agent });
-		case "concluded": return M("event.concluded", { agent: e.agent });
-		case "transferred": return M("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return M("event.disposition", { code: e.code });
-		case "data": return M("event.data", { data: nc(e.set) });
-		case "idle_alert": return M("event.idle");
-		case "stopped": return M("event.stopped");
-		default: return e.type, io(e, t);
+		case "queued": return I("event.queued", { queue: e.queue });
+		case "offered": return I("event.offered", { agent: e.agent });
+		case "assigned": return I("event.assigned", { agent: e.agent });
+		case "concluded": return I("event.concluded", { agent: e.agent });
+		case "transferred": return I("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return I("event.disposition", { code: e.code });
+		case "data": return I("event.data", { data: ls(e.set) });
+		case "idle_alert": return I("event.idle");
+		case "stopped": return I("event.stopped");
+		default: return e.type, ua(e, t);
 	}
-}, nc = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${o(String(t))}`).join(", "), rc = (e) => M("talk.original", { time: A(e) });
-function ic(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? o(r) : q(n);
-	return e.type === "note" ? n || r ? M("event.noteFrom", { name: i }) : M("event.note") : typeof e.audience == "object" ? M("event.toOne", {
+}, ls = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${h(String(t))}`).join(", "), us = (e) => I("talk.original", { time: y(e) });
+function ds(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? h(r) : Y(n);
+	return e.type === "note" ? n || r ? I("event.noteFrom", { name: i }) : I("event.note") : typeof e.audience == "object" ? I("event.toOne", {
 		name: i,
-		only: q(t.party(e.audience.only))
-	}) : e.audience === "staff" ? M("event.toColleagues", { name: i }) : e.audience === "supervisors" ? M("event.toSupervisors", { name: i }) : null;
+		only: Y(t.party(e.audience.only))
+	}) : e.audience === "staff" ? I("event.toColleagues", { name: i }) : e.audience === "supervisors" ? I("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describeCenter.ts
-function ac(e, t) {
+function ec(e, t) {
 	switch (e.type) {
-		case "identified": return dc(e, t);
+		case "identified": return sc(e, t);
 		case "consult_requested": {
-			let n = sc(e, t), r = M(`event.invited.${e.mode}`, {
+			let n = rc(e, t), r = I(`event.invited.${e.mode}`, {
 				from: n,
-				to: Z(e.target)
+				to: nc(e.target)
 			});
-			return e.note ? `${r}: ${o(e.note)}` : r;
+			return e.note ? `${r}: ${h(e.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return cc(e, t)?.mode === "consult" ? M("event.consultBegan", { name: s(e.agent) }) : null;
-		case "consult_ended": return tl(e, t);
+		case "consult_accepted": return ic(e, t)?.mode === "consult" ? I("event.consultBegan", { name: P(e.agent) }) : null;
+		case "consult_ended": return lc(e, t);
 		case "parked": {
-			let t = M(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: F(e.due) });
-			return e.workbin ? `${t} (${T(e.workbin)})` : t;
+			let t = I(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: R(e.due) });
+			return e.workbin ? `${t} (${s(e.workbin)})` : t;
 		}
-		case "unparked": return e.why === "pull" ? null : M(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "unparked": return e.why === "pull" ? null : I(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
 		case "tags_changed": {
-			let t = [...e.added.map((e) => `+${a(e)}`), ...e.removed.map((e) => `−${a(e)}`)];
-			return M(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+			let t = [...e.added.map((e) => `+${E(e)}`), ...e.removed.map((e) => `−${E(e)}`)];
+			return I(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
 		}
-		case "reply_deadline_missed": return M(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		default: return e.type, oc(e, t);
+		case "reply_deadline_missed": return I(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		default: return e.type, tc(e, t);
 	}
 }
-function oc(e, t) {
-	if (e.type === "assigned" && e.via) return M(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: s(e.agent) });
-	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && lc(e, t)) || e.type === "joined" && uc(e.party, t) || e.type === "left" && uc(t.party(e.party), t)) return null;
+function tc(e, t) {
+	if (e.type === "assigned" && e.via) return I(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: P(e.agent) });
+	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && ac(e, t)) || e.type === "joined" && oc(e.party, t) || e.type === "left" && oc(t.party(e.party), t)) return null;
 }
-var Z = (e) => o("agent" in e ? s(e.agent) : v(e.queue));
-function sc({ by: e, by_staff: t, by_integration: n }, r) {
-	return o(r.party(e)?.nick || (t ? s(t) : n) || M("role.system"));
+var nc = (e) => h("agent" in e ? P(e.agent) : v(e.queue));
+function rc({ by: e, by_staff: t, by_integration: n }, r) {
+	return h(r.party(e)?.nick || (t ? P(t) : n) || I("role.system"));
 }
 function Q(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
 }
-var cc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), lc = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, uc = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
-function dc(e, t) {
+var ic = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), ac = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, oc = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
+function sc(e, t) {
 	let n = Q(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : M("event.relinked") : M(e.verified ? "event.identifiedVerified" : "event.identified");
+	return n ? n.contact_id === e.contact_id ? null : I("event.relinked") : I(e.verified ? "event.identifiedVerified" : "event.identified");
 }
-var el = {
+var cc = {
 	declined: "event.invitationDeclined",
 	timed_out: "event.invitationTimedOut",
 	unavailable: "event.invitationUnavailable"
 };
-function tl(e, t) {
-	let n = cc(e, t);
+function lc(e, t) {
+	let n = ic(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
 	let r = Q(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? M("event.consultEnded", { name: s(r.agent) }) : null : M(el[e.why] ?? "event.invitationCancelled", { name: Z(n.target) });
+	return r ? n.mode === "consult" ? I("event.consultEnded", { name: P(r.agent) }) : null : I(cc[e.why] ?? "event.invitationCancelled", { name: nc(n.target) });
 }
 // src/staff/describe.ts
-var nl = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
-function rl(e, t) {
+var uc = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
+function dc(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
@@ -1328,52 +1247,52 @@ function rl(e, t) {
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: s(e.agent)
+			agent: P(e.agent)
 		};
 		case "transferred": {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: it(n.step, nl(t)) }
+				to: { step: C(n.step, uc(t)) }
 			} : {
 				...e,
-				to: "agent" in n ? { agent: s(n.agent) } : { queue: v(n.queue) }
+				to: "agent" in n ? { agent: P(n.agent) } : { queue: v(n.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: u(e.code)
+			code: nt(e.code)
 		};
 		default: return e;
 	}
 }
-var il = ["offered", "assigned"], al = (e, t) => {
-	let n = ac(e, t);
-	return n === void 0 ? il.includes(e.type) ? null : tc(rl(e, t), t) : n;
+var el = ["offered", "assigned"], tl = (e, t) => {
+	let n = ec(e, t);
+	return n === void 0 ? el.includes(e.type) ? null : cs(dc(e, t), t) : n;
 };
-function ol({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), c = i?.nick || (t ? s(t) : n);
-	return [a !== "flow" && (a !== "customer" || c !== "Customer") && c && o(c), M(`role.${a}`)].filter(Boolean).join(" · ");
+function nl({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? P(t) : n);
+	return [a !== "flow" && (a !== "customer" || o !== "Customer") && o && h(o), I(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/parts/Choose.tsx
-var sl = 50;
+var rl = 50;
 function $(e, t) {
-	let n = N(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = N(`${e} ${t} ${r}`);
+	let n = j(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = j(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = N(t), o = ({ label: e }) => N(e) === a ? 0 : 1, s = ({ label: e }) => +!N(e).startsWith(i);
+	}), [i = ""] = n, a = j(t), o = ({ label: e }) => j(e) === a ? 0 : 1, s = ({ label: e }) => +!j(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var cl = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => N(e) === N(t)));
-function ll({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = b(), u = p(null), d = p(null), f = c(!1), m = c(0), g = c(!1), _ = !g.value && cl(n, r) !== void 0, v = $(n, _ ? "" : r).slice(0, sl), y = (e) => {
-		f.value = e && n.length > 0, m.value = Math.max(0, _ ? v.findIndex(({ label: e }) => e === r) : 0);
-	}, x = (e) => e === r ? v[m.value] : $(n, e)[0], S = (e) => {
-		e && i(e.label), g.value = !1, f.value = !1;
+var il = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => j(e) === j(t)));
+function al({ name: t, label: n, choices: r, text: i, onText: a, hint: o, trouble: s }) {
+	let l = S(), u = w(null), d = w(null), f = N(!1), p = N(0), m = N(!1), h = !m.value && il(r, i) !== void 0, g = $(r, h ? "" : i).slice(0, rl), _ = (e) => {
+		f.value = e && r.length > 0, p.value = Math.max(0, h ? g.findIndex(({ label: e }) => e === i) : 0);
+	}, v = (e) => e === i ? g[p.value] : $(r, e)[0], y = (e) => {
+		e && a(e.label), m.value = !1, f.value = !1;
 	};
-	return h(() => {
-		u.current && u.current.value !== r && (u.current.value = r);
-	}, [r]), h(() => {
+	return c(() => {
+		u.current && u.current.value !== i && (u.current.value = i);
+	}, [i]), c(() => {
 		let { current: e } = d, { current: t } = u;
 		if (!e || !t || (e.togglePopover(f.value), !f.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
@@ -1382,153 +1301,153 @@ function ll({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), l("div", {
+	}), e("div", {
 		class: "labelled choose",
 		children: [
-			l("label", {
+			e("label", {
 				class: "label",
-				for: s,
-				children: t
+				for: l,
+				children: n
 			}),
-			l("input", {
+			e("input", {
 				ref: u,
-				id: s,
-				name: e,
+				id: l,
+				name: t,
 				class: "field",
 				role: "combobox",
 				autocomplete: "off",
 				dir: "auto",
-				placeholder: a,
+				placeholder: o,
 				"aria-expanded": f.value,
-				"aria-controls": `${s}-list`,
+				"aria-controls": `${l}-list`,
 				"aria-autocomplete": "list",
-				"aria-activedescendant": f.value && v[m.value] ? `${s}-${m.value}` : void 0,
-				"aria-invalid": o ? !0 : void 0,
-				"aria-describedby": o ? `${s}-trouble` : void 0,
+				"aria-activedescendant": f.value && g[p.value] ? `${l}-${p.value}` : void 0,
+				"aria-invalid": s ? !0 : void 0,
+				"aria-describedby": s ? `${l}-trouble` : void 0,
 				onInput: ({ currentTarget: e }) => {
-					g.value = !0, i(e.value), y(!0), m.value = 0;
+					m.value = !0, a(e.value), _(!0), p.value = 0;
 				},
 				onClick: () => {
-					g.value = !1, y(!0);
+					m.value = !1, _(!0);
 				},
-				onBlur: () => y(!1),
+				onBlur: () => _(!1),
 				onKeyDown: (e) => {
 					let t = {
 						ArrowDown: 1,
 						ArrowUp: -1
 					}[e.key];
-					if (t) f.value ? m.value = (m.value + t + v.length) % Math.max(1, v.length) : y(!0);
-					else if (e.key === "Enter" && f.value && x(e.currentTarget.value)) S(x(e.currentTarget.value));
+					if (t) f.value ? p.value = (p.value + t + g.length) % Math.max(1, g.length) : _(!0);
+					else if (e.key === "Enter" && f.value && v(e.currentTarget.value)) y(v(e.currentTarget.value));
 					else if (e.key === "Escape" && f.value) f.value = !1;
 					else return;
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			l("div", {
-				id: `${s}-list`,
+			e("div", {
+				id: `${l}-list`,
 				ref: d,
 				popover: "manual",
 				role: "listbox",
-				"aria-label": t,
+				"aria-label": n,
 				class: "menu choices",
-				children: [v.map((e, t) => l("div", {
-					id: `${s}-${t}`,
+				children: [g.map((t, n) => e("div", {
+					id: `${l}-${n}`,
 					role: "option",
 					tabIndex: -1,
-					"aria-selected": t === m.value,
-					"data-value": e.value,
+					"aria-selected": n === p.value,
+					"data-value": t.value,
 					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => S(e),
-					children: [l("span", {
+					onClick: () => y(t),
+					children: [e("span", {
 						class: "cut",
 						dir: "auto",
-						children: e.label
-					}), l("span", {
+						children: t.label
+					}), e("span", {
 						class: "soft small-text cut",
-						children: e.hint ?? e.group
+						children: t.hint ?? t.group
 					})]
-				}, e.value + e.group)), v.length === 0 && l("div", {
+				}, t.value + t.group)), g.length === 0 && e("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: M("choose.none")
+					children: I("choose.none")
 				})]
 			}),
-			o && l("p", {
+			s && e("p", {
 				class: "trouble",
-				id: `${s}-trouble`,
+				id: `${l}-trouble`,
 				role: "alert",
-				children: o
+				children: s
 			})
 		]
 	});
 }
 // src/staff/parts/Tags.tsx
-var ul = 12;
-function dl({ label: e, addLabel: n, tags: r, available: i, onChange: o, id: s }) {
-	let u = c(""), d = i.filter((e) => !r.includes(e)).map((e) => ({
+var ol = 12;
+function sl({ label: t, addLabel: n, tags: r, available: i, onChange: a, id: o }) {
+	let s = N(""), c = i.filter((e) => !r.includes(e)).map((e) => ({
 		value: e,
-		label: a(e)
-	})), f = o && d.length > 0;
-	if (r.length === 0 && !f) return null;
-	let p = $(d, u.value).slice(0, ul), m = (e, t) => {
-		e && (t.closest("[popover]")?.hidePopover(), u.value = "", o?.({ add: [e] }));
+		label: E(e)
+	})), l = a && c.length > 0;
+	if (r.length === 0 && !l) return null;
+	let d = $(c, s.value).slice(0, ol), f = (e, t) => {
+		e && (t.closest("[popover]")?.hidePopover(), s.value = "", a?.({ add: [e] }));
 	};
-	return l("div", {
+	return e("div", {
 		class: "tags",
 		role: "group",
-		"aria-label": e,
-		children: [r.map((e) => l("span", {
+		"aria-label": t,
+		children: [r.map((t) => e("span", {
 			class: "chip",
-			children: [a(e), o && l("button", {
+			children: [E(t), a && e("button", {
 				type: "button",
-				"aria-label": M("tags.remove", { tag: a(e) }),
-				onClick: () => o({ remove: [e] }),
-				children: l(E, { size: "small" })
+				"aria-label": I("tags.remove", { tag: E(t) }),
+				onClick: () => a({ remove: [t] }),
+				children: e(u, { size: "small" })
 			})]
-		}, e)), f && l(ne, {
-			...s ? { id: s } : {},
+		}, t)), l && e(te, {
+			...o ? { id: o } : {},
 			label: n,
-			icon: ee,
+			icon: tt,
 			worded: !0,
 			children: [
-				l("input", {
+				e("input", {
 					class: "field",
-					"aria-label": M("tags.find"),
-					placeholder: M("tags.find"),
-					value: u.value,
-					onInput: ({ currentTarget: e }) => u.value = e.value,
+					"aria-label": I("tags.find"),
+					placeholder: I("tags.find"),
+					value: s.value,
+					onInput: ({ currentTarget: e }) => s.value = e.value,
 					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), m($(d, e.currentTarget.value)[0]?.value, e.currentTarget));
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), f($(c, e.currentTarget.value)[0]?.value, e.currentTarget));
 					}
 				}),
-				p.map(({ value: e, label: n }) => l(t, {
+				d.map(({ value: t, label: n }) => e(g, {
 					bare: !0,
 					small: !0,
-					onClick: ({ currentTarget: t }) => m(e, t),
+					onClick: ({ currentTarget: e }) => f(t, e),
 					children: n
-				}, e)),
-				p.length === 0 && l("p", {
+				}, t)),
+				d.length === 0 && e("p", {
 					class: "soft",
-					children: M("choose.none")
+					children: I("choose.none")
 				})
 			]
 		})]
 	});
 }
 // src/staff/record.ts
-async function eu(e, t = "") {
-	let { events: n } = await S("GET /v1/records/{session}/transcript", {
+async function cl(e, t = "") {
+	let { events: n } = await le("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new ce({
+	}), r = new oe({
 		session: e,
-		store: new O("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === m.peek()?.agent,
-		token: () => m.peek()?.token ?? "",
+		store: new ee("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === D.peek()?.agent,
+		token: () => D.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
@@ -1536,4 +1455,4 @@ async function eu(e, t = "") {
 	for (let e of n) r.receive({ event: e });
 	return r;
 }
-export { L as A, un as C, ut as D, dt as E, en as O, oi as S, tn as T, da as _, cl as a, H as b, Z as c, ds as d, ec as f, to as g, q as h, $ as i, st as j, lt as k, rc as l, ao as m, dl as n, ol as o, co as p, ll as r, al as s, eu as t, ic as u, sa as v, sn as w, ai as x, K as y };
+export { rn as C, at as D, z as E, ur as S, st as T, aa as _, il as a, K as b, nc as c, os as d, ss as f, sa as g, Y as h, $ as i, us as l, da as m, sl as n, nl as o, no as p, al as r, tl as s, cl as t, ds as u, ta as v, en as w, lr as x, di as y };

@@ -1,4 +1,4 @@
-import { Bn as e, Ct as t, E as n, En as r, Et as i, Hn as a, Kt as o, Nn as s, Nt as c, Pt as l, S as u, T as d, Tn as f, Ut as p, Vn as m, Xt as h, a as g, i as _, jt as v, n as y, o as b, pn as x, rn as S, s as C, sn as w, t as T, wn as E } from "./shared.js";
+import { A as e, An as t, At as n, Dt as r, Ft as i, Gn as a, Kn as o, Lt as s, Rn as c, Rt as l, S as u, Xt as d, a as f, cn as p, en as m, fn as h, i as g, jn as _, k as v, kn as y, n as b, o as x, qn as S, qt as C, s as w, t as T, vn as E } from "./shared.js";
 import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
 var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
@@ -15,40 +15,40 @@ function F(e) {
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, t) => e.toLocaleString(E.value, {
+var I = (e, t) => e.toLocaleString(y.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
 function L({ queues: e }) {
-	let t = F(e), { target: n, asaMs: r } = t, a = u(() => p("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => i("div", {
+	let t = F(e), { target: r, asaMs: i } = t, a = u(() => C("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => n("div", {
 		"data-metric": e,
-		children: [i("dt", { children: O(`today.${e}`) }), i("dd", { children: t[e].toLocaleString(E.value) })]
+		children: [n("dt", { children: O(`today.${e}`) }), n("dd", { children: t[e].toLocaleString(y.value) })]
 	});
-	return i("section", {
+	return n("section", {
 		class: "card today",
-		children: [i("h2", { children: [O("today.title"), a?.sample && i("small", { children: O("today.sample") })] }), i("dl", { children: [
+		children: [n("h2", { children: [O("today.title"), a?.sample && n("small", { children: O("today.sample") })] }), n("dl", { children: [
 			o("offered"),
 			o("answered"),
 			o("abandoned"),
-			i("div", {
+			n("div", {
 				"data-metric": "service_level",
-				children: [i("dt", { children: n === null ? O("today.level") : O("today.levelTarget", { target: I(n, 0) }) }), i("dd", { children: i(R, { queues: e }) })]
+				children: [n("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), n("dd", { children: n(R, { queues: e }) })]
 			}),
-			i("div", {
+			n("div", {
 				"data-metric": "asa",
-				children: [i("dt", { children: O("today.asa") }), i("dd", { children: r === null ? "–" : x(Math.round(r / 1e3)) })]
+				children: [n("dt", { children: O("today.asa") }), n("dd", { children: i === null ? "–" : E(Math.round(i / 1e3)) })]
 			})
 		] })]
 	});
 }
 function R({ queues: e }) {
-	let { serviceLevel: n, target: r } = F(e), a = y(n, r);
-	return i("span", {
+	let { serviceLevel: t, target: i } = F(e), a = b(t, i);
+	return n("span", {
 		class: `time ${a}`,
 		children: [
-			a && i(t, {}),
-			n === null ? "–" : I(n, 1),
-			a && i("span", {
+			a && n(r, {}),
+			t === null ? "–" : I(t, 1),
+			a && n("span", {
 				class: "unseen",
 				children: [", ", O("today.missed")]
 			})
@@ -58,29 +58,29 @@ function R({ queues: e }) {
 // src/watch/wall/Wall.tsx
 var z = 8;
 function B({ who: t }) {
-	let a = r(null), o = s(() => {
-		let e = new g(t, {
-			store: new h("sessionStorage", "holdfast.wall."),
+	let r = _(null), o = c(() => {
+		let e = new f(t, {
+			store: new m("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (a.value = e.board);
+				e.board && (r.value = e.board);
 			},
 			onConnect: () => {
-				c(), e.send({
+				s(), e.send({
 					op: "follow",
-					id: S(),
+					id: p(),
 					what: "board"
 				});
 			}
 		});
 		return e;
 	}, []);
-	e(() => {
+	a(() => {
 		o.start();
-		let e = [
-			n(() => o.lastReceivedAt),
+		let t = [
+			e(() => o.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					P(e, new Date()) && await p("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					P(e, new Date()) && await C("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -93,115 +93,115 @@ function B({ who: t }) {
 		];
 		return () => {
 			o.stop();
-			for (let t of e) t();
+			for (let e of t) e();
 		};
 	}, []);
-	let l = _.value.unit ?? "", u = v.value?.units.find((e) => e.unit === l)?.title || l;
-	return i("main", {
-		class: `wall ${d.value ? "" : "lost"}`,
+	let l = g.value.unit ?? "", u = i.value?.units.find((e) => e.unit === l)?.title || l;
+	return n("main", {
+		class: `wall ${v.value ? "" : "lost"}`,
 		children: [
-			i("h1", {
+			n("h1", {
 				class: "unseen",
 				children: O("wall.title")
 			}),
-			a.value ? i(V, { board: j(a.value, l) }) : i("p", {
+			r.value ? n(V, { board: j(r.value, l) }) : n("p", {
 				role: "status",
 				children: O("board.waits")
 			}),
-			i("footer", { children: [
-				i(C, {}),
-				i("span", { class: "grow" }),
-				i("span", { children: u || O("wall.everything") })
+			n("footer", { children: [
+				n(w, {}),
+				n("span", { class: "grow" }),
+				n("span", { children: u || O("wall.everything") })
 			] })
 		]
 	});
 }
 function V({ board: e }) {
 	let t = e.today?.queues;
-	return i(m, { children: [
-		i(k, {
+	return n(o, { children: [
+		n(k, {
 			board: e,
 			trend: {}
 		}),
-		t && i(L, { queues: t }),
-		i("section", {
+		t && n(L, { queues: t }),
+		n("section", {
 			class: "card",
-			children: i("table", { children: [i("thead", { children: i("tr", { children: [
-				i("th", {
+			children: n("table", { children: [n("thead", { children: n("tr", { children: [
+				n("th", {
 					scope: "col",
 					children: O("queues.name")
 				}),
-				i("th", {
+				n("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.line")
 				}),
-				i("th", {
+				n("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.longest")
 				}),
-				i("th", {
+				n("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.room")
 				}),
-				t && i(m, { children: [i("th", {
+				t && n(o, { children: [n("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueOffered")
-				}), i("th", {
+				}), n("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueLevel")
 				})] })
-			] }) }), i("tbody", { children: A(e.queues).slice(0, z).map((e) => i(H, {
+			] }) }), n("tbody", { children: A(e.queues).slice(0, z).map((e) => n(H, {
 				row: e,
 				today: t?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: a }) {
-	let o = D(n);
-	return i("tr", {
-		class: o.heat,
+function H({ row: { queue: e, waiting: t, longest_since: r, ready: i }, today: a }) {
+	let s = D(r);
+	return n("tr", {
+		class: s.heat,
 		children: [
-			i("th", {
+			n("th", {
 				scope: "row",
-				children: [i("span", {
-					class: `tide ${o.heat}`,
-					style: { "--t": o.part }
-				}), i("span", {
+				children: [n("span", {
+					class: `tide ${s.heat}`,
+					style: { "--t": s.part }
+				}), n("span", {
 					dir: "auto",
 					children: l(e)
 				})]
 			}),
-			i("td", {
+			n("td", {
 				class: "n",
 				children: t
 			}),
-			i("td", {
+			n("td", {
 				class: "n time",
-				children: n ? x(o.seconds) : "–"
+				children: r ? E(s.seconds) : "–"
 			}),
-			i("td", {
-				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
-				children: r
+			n("td", {
+				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
+				children: i
 			}),
-			a && i(m, { children: [i("td", {
+			a && n(o, { children: [n("td", {
 				class: "n",
 				children: a[0]?.offered ?? 0
-			}), i("td", {
+			}), n("td", {
 				class: "n",
-				children: i(R, { queues: a })
+				children: n(R, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var U = document.getElementById("page");
-await f(navigator.languages, w), U && a(i(function() {
-	let e = o.value;
-	return e ? i(B, { who: e }, e.agent) : i(b, {});
+await t(navigator.languages, h), U && S(n(function() {
+	let e = d.value;
+	return e ? n(B, { who: e }, e.agent) : n(x, {});
 }, {}), U);

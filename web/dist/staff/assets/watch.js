@@ -1,117 +1,117 @@
-import { $ as e, $t as t, A as n, An as r, Bn as i, C as a, Cn as o, Ct as s, D as c, Dn as l, Dt as u, En as d, Et as f, Gt as p, Hn as m, In as h, Kt as g, Lt as _, Mn as v, Mt as y, Nn as ee, Nt as b, O as te, Pt as x, Rt as S, S as ne, Tn as re, Ut as ie, Vn as C, W as w, X as ae, Xt as oe, Z as se, Zt as ce, a as le, at as T, b as ue, bn as E, c as de, f as D, i as O, j as et, jn as k, jt as A, l as tt, ln as nt, mt as rt, o as it, pn as j, pt as at, qt as M, r as N, rn as P, sn as ot, u as F } from "./shared.js";
-import { C as st, D as ct, a as lt, g as ut, k as I, m as dt, r as en, w as tn } from "./talk.js";
+import { An as e, At as t, C as n, D as r, Dt as i, F as a, Fn as o, Ft as s, Gn as c, Ht as l, In as u, It as d, J as f, Kn as p, Ln as m, Lt as h, M as ee, Mn as g, On as _, P as v, Rn as te, Rt as y, S as ne, T as re, Tn as b, Vn as x, Vt as S, Xt as ie, Yt as ae, Zt as C, _t as oe, a as se, b as ce, c as w, cn as T, en as le, et as ue, f as E, fn as de, i as D, in as O, j as k, jn as A, jt as j, l as et, lt as M, mn as tt, o as nt, qn as rt, qt as it, r as N, rt as at, tn as ot, tt as P, u as F, vn as I, vt as st } from "./shared.js";
+import { C as ct, a as lt, g as ut, m as dt, r as en, w as tn } from "./talk.js";
 import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
 import { n as tr, t as nr, y as V } from "./channels.js";
 // src/watch/board/Routing.tsx
 var rr = 3e3;
-function ir({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: i } = ne(() => ie("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(c.value / rr)), { value: a } = r, s = i.value ? ue(i.value) : "";
-	return f(ct, {
-		title: z("routing.title", { name: o(t) }),
+function ir({ session: e, name: n, onClose: r }) {
+	let { data: i, problem: a } = ne(() => it("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(k.value / rr)), { value: o } = i, s = a.value ? ce(a.value) : "";
+	return t(re, {
+		title: z("routing.title", { name: _(n) }),
 		error: s,
-		onClose: n,
+		onClose: r,
 		children: [
-			!a && !s && f("p", {
+			!o && !s && t("p", {
 				class: "soft",
 				children: z("board.waits")
 			}),
-			a?.waiting && f(ar, { wait: a.waiting }),
-			a && a.decisions.length > 0 && f("section", {
+			o?.waiting && t(ar, { wait: o.waiting }),
+			o && o.decisions.length > 0 && t("section", {
 				class: "routing",
-				children: [f("h3", { children: z("routing.whyAgent") }), a.decisions.toReversed().map((e) => f(or, { decision: e }, e.seq))]
+				children: [t("h3", { children: z("routing.whyAgent") }), o.decisions.toReversed().map((e) => t(or, { decision: e }, e.seq))]
 			}),
-			a && !a.waiting && a.decisions.length === 0 && f("p", { children: z("routing.none") })
+			o && !o.waiting && o.decisions.length === 0 && t("p", { children: z("routing.none") })
 		]
 	});
 }
 var H = ({ queue: e, skills: t }) => {
-	let n = S(t);
-	return o(n ? `${x(e)} (${n})` : x(e));
+	let n = l(t);
+	return _(n ? `${y(e)} (${n})` : y(e));
 };
 function ar({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: s } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return f("section", {
+	let { position: n, queue: r, wait_s: i, prefer: a, next_tier: o, signed_in: s } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return t("section", {
 		class: "routing",
 		children: [
-			f("h3", { children: z("routing.whyWaiting") }),
-			f("p", { children: [
+			t("h3", { children: z("routing.whyWaiting") }),
+			t("p", { children: [
 				z("routing.position", {
-					position: t,
-					queue: o(x(n))
+					position: n,
+					queue: _(y(r))
 				}),
 				" ",
-				r !== null && z("routing.estimate", { time: j(r) })
+				i !== null && z("routing.estimate", { time: I(i) })
 			] }),
-			i?.agent && f("p", { children: z("routing.prefers", {
-				name: o(u(i.agent)),
-				time: j(i.remaining_s)
+			a?.agent && t("p", { children: z("routing.prefers", {
+				name: _(j(a.agent)),
+				time: I(a.remaining_s)
 			}) }),
-			f("p", { children: [
+			t("p", { children: [
 				z("routing.targets", { targets: c.map(H).join(", ") }),
 				" ",
-				a && z("routing.next", {
-					target: H(a.tier),
-					time: j(a.in_s)
+				o && z("routing.next", {
+					target: H(o.tier),
+					time: I(o.in_s)
 				})
 			] }),
-			f("p", { children: f("b", { children: s ? z("routing.eligible", {
+			t("p", { children: t("b", { children: s ? z("routing.eligible", {
 				eligible: e.eligible,
 				signedIn: s
 			}) : z("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => f("p", {
+			e.excluded.map(({ cause: e, agents: n }) => t("p", {
 				class: "row",
 				children: [
-					f("span", {
+					t("span", {
 						class: "grow",
 						children: z(`cause.${e}`)
 					}),
-					f("span", {
+					t("span", {
 						class: "full",
-						style: { "--t": t / s }
+						style: { "--t": n / s }
 					}),
-					t
+					n
 				]
 			}, e))
 		]
 	});
 }
 function or({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: s, skipped: c } = e, l = S(a?.levels), d = a?.tier ? [
+	let { at: n, agent: r, queue: i, outcome: a, reasons: o, runner_up: s, skipped: c } = e, u = l(o?.levels), d = o?.tier ? [
 		z("routing.chosen", {
-			count: a.eligible,
-			idle: j(a.idle_s)
+			count: o.eligible,
+			idle: I(o.idle_s)
 		}),
-		l && z("routing.skills", { skills: l }),
+		u && z("routing.skills", { skills: u }),
 		z("routing.tier", {
-			tier: a.tier,
-			queue: o(x(r)),
-			ahead: a.ahead
+			tier: o.tier,
+			queue: _(y(i)),
+			ahead: o.ahead
 		}),
-		s && z("routing.runnerUp", { name: o(u(s)) })
-	] : [z(a ? "routing.preferred" : "routing.unknown")];
-	return f("div", {
+		s && z("routing.runnerUp", { name: _(j(s)) })
+	] : [z(o ? "routing.preferred" : "routing.unknown")];
+	return t("div", {
 		class: "decision",
 		children: [
-			f("p", {
+			t("p", {
 				class: "row",
-				children: [f("b", {
+				children: [t("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: u(n ?? "")
-				}), f("span", {
+					children: j(r ?? "")
+				}), t("span", {
 					class: "soft",
 					children: [
-						z(`outcome.${i}`),
+						z(`outcome.${a}`),
 						", ",
-						nt(Date.parse(t))
+						tt(Date.parse(n))
 					]
 				})]
 			}),
-			f("p", { children: d.filter(Boolean).join(" ") }),
-			c.map((e) => f("p", {
+			t("p", { children: d.filter(Boolean).join(" ") }),
+			c.map((e) => t("p", {
 				class: "soft",
 				children: z("routing.skipped", {
-					name: o(u(e.agent ?? "")),
+					name: _(j(e.agent ?? "")),
 					cause: z(`cause.${e.cause}`)
 				})
 			}, e.agent))
@@ -120,74 +120,74 @@ function or({ decision: e }) {
 }
 // src/watch/Asks.tsx
 function sr({ supervisor: e }) {
-	let t = e.dialog.value;
-	return t ? t.what === "routing" ? f(ir, {
-		...t,
+	let n = e.dialog.value;
+	return n ? n.what === "routing" ? t(ir, {
+		...n,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? f(lr, {
-		asks: t,
+	}) : n.what === "hand" ? t(lr, {
+		asks: n,
 		supervisor: e
-	}, t.session) : f(ur, {
-		asks: t,
+	}, n.session) : t(ur, {
+		asks: n,
 		supervisor: e
 	}) : null;
 }
 function cr() {
-	let e = A.value?.queues ?? [], t = A.value?.agents ?? [];
+	let e = s.value?.queues ?? [], t = s.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: x(e),
+		label: y(e),
 		group: z("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(x).join(", "),
+		hint: n.map(y).join(", "),
 		group: z("hand.colleague")
 	}))];
 }
-function lr({ asks: { session: e, name: t }, supervisor: r }) {
-	let i = d(""), a = d(""), s = cr(), c = () => r.dialog.value = null, l = (t) => {
-		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), l = lt(s, i);
-		if (!l) {
-			a.value = z("hand.unknown", { name: o(i) });
+function lr({ asks: { session: e, name: n }, supervisor: i }) {
+	let o = A(""), s = A(""), c = cr(), l = () => i.dialog.value = null, u = (t) => {
+		let n = new FormData(t), r = String(n.get("target") ?? "").trim(), a = lt(c, r);
+		if (!a) {
+			s.value = z("hand.unknown", { name: _(r) });
 			return;
 		}
-		let [u = "", d = ""] = l.value.split(/ (.*)/s);
-		c(), r.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(n.get("word") ?? "").trim());
-	}, u = z("hand.title", { name: o(t) });
-	return f(I, {
-		label: u,
+		let [o = "", u = ""] = a.value.split(/ (.*)/s);
+		l(), i.transfer(e, o === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
+	}, d = z("hand.title", { name: _(n) });
+	return t(r, {
+		label: d,
 		class: "ask",
-		onClose: c,
-		children: f("form", {
+		onClose: l,
+		children: t("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				f("h2", { children: u }),
-				f(en, {
+				t("h2", { children: d }),
+				t(en, {
 					name: "target",
 					label: z("hand.to"),
-					choices: s,
-					text: i.value,
+					choices: c,
+					text: o.value,
 					onText: (e) => {
-						i.value = e, a.value = "";
+						o.value = e, s.value = "";
 					},
-					trouble: a.value
+					trouble: s.value
 				}),
-				f(et, {
+				t(a, {
 					label: z("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				f("div", {
+				t("div", {
 					class: "row",
-					children: [f(n, {
+					children: [t(v, {
 						type: "submit",
 						primary: !0,
 						children: z("hand.go")
-					}), f(n, {
-						onClick: c,
+					}), t(v, {
+						onClick: l,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -195,27 +195,27 @@ function lr({ asks: { session: e, name: t }, supervisor: r }) {
 		})
 	});
 }
-function ur({ asks: { session: e, name: t }, supervisor: r }) {
-	let i = () => r.dialog.value = null, a = z("close.title", { name: o(t) });
-	return f(I, {
-		label: a,
+function ur({ asks: { session: e, name: n }, supervisor: i }) {
+	let a = () => i.dialog.value = null, o = z("close.title", { name: _(n) });
+	return t(r, {
+		label: o,
 		class: "ask",
-		onClose: i,
-		children: f("form", {
+		onClose: a,
+		children: t("form", {
 			onSubmit: (t) => {
-				t.preventDefault(), i(), r.close(e);
+				t.preventDefault(), a(), i.close(e);
 			},
 			children: [
-				f("h2", { children: a }),
-				f("p", { children: z("close.what") }),
-				f("div", {
+				t("h2", { children: o }),
+				t("p", { children: z("close.what") }),
+				t("div", {
 					class: "row",
-					children: [f(n, {
+					children: [t(v, {
 						type: "submit",
 						primary: !0,
 						children: z("act.close")
-					}), f(n, {
-						onClick: i,
+					}), t(v, {
+						onClick: a,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -224,88 +224,88 @@ function ur({ asks: { session: e, name: t }, supervisor: r }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function U({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
-	return f("section", {
+function U({ agents: e, supervisor: n }) {
+	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...er(e)].filter(([, e]) => e.length > 0);
+	return t("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			f("h2", {
+			t("h2", {
 				id: "agents",
 				children: [
 					z("agents.title"),
 					" ",
-					f("span", { children: z("agents.signedIn", { count: n }) })
+					t("span", { children: z("agents.signedIn", { count: r }) })
 				]
 			}),
-			r.length === 0 && f("p", {
+			i.length === 0 && t("p", {
 				class: "none",
 				children: z("agents.none")
 			}),
-			r.map(([e, n]) => f("div", {
+			i.map(([e, r]) => t("div", {
 				class: "group",
-				children: [f("h3", { children: [
+				children: [t("h3", { children: [
 					z(`agents.${e}`),
 					" ",
-					f("span", { children: n.length })
-				] }), f("ul", {
+					t("span", { children: r.length })
+				] }), t("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => f(dr, {
-						row: n,
+					children: r.map((r) => t(dr, {
+						row: r,
 						group: e,
-						supervisor: t
-					}, n.agent))
+						supervisor: n
+					}, r.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function dr({ row: e, group: t, supervisor: r }) {
-	let { agent: i, nick: a, busy: s, capacity: c, reason: l, since: u } = e, d = r.followed.value.includes(i), p = o(a), m = rn(e), h = e.state === "ready" ? "not_ready" : "ready", g = S(e.skills);
-	return f("li", { children: [
-		f("button", {
+function dr({ row: e, group: n, supervisor: r }) {
+	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: u } = e, f = r.followed.value.includes(i), p = _(a), m = rn(e), h = e.state === "ready" ? "not_ready" : "ready", g = l(e.skills);
+	return t("li", { children: [
+		t("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": d,
-			title: z(d ? "agents.unfollow" : "agents.follow", { name: p }),
-			onClick: () => d ? r.unfollow(i) : r.follow(i),
-			children: [f("span", {
+			"aria-pressed": f,
+			title: z(f ? "agents.unfollow" : "agents.follow", { name: p }),
+			onClick: () => f ? r.unfollow(i) : r.follow(i),
+			children: [t("span", {
 				class: "cut",
 				dir: "auto",
 				children: a
-			}), f(ae, { size: "small" })]
+			}), t(ue, { size: "small" })]
 		}),
-		t === "look" && f("span", {
+		n === "look" && t("span", {
 			class: "soft cut grow",
-			children: z("agents.lost", { count: s })
+			children: z("agents.lost", { count: o })
 		}),
-		t === "away" && f("span", {
+		n === "away" && t("span", {
 			class: "soft cut grow",
-			children: l === "no_answer" ? z("agents.noAnswer") : l
+			children: c === "no_answer" ? z("agents.noAnswer") : c
 		}),
-		t === "away" && m === 0 ? f("span", {
+		n === "away" && m === 0 ? t("span", {
 			class: "end soft",
-			children: u ? j(te(u)) : ""
-		}) : f("button", {
+			children: u ? I(ee(u)) : ""
+		}) : t("button", {
 			type: "button",
 			class: "load end",
 			title: z("agents.listOf", { name: p }),
 			onClick: () => N({ agent: i }),
-			children: [f("span", {
+			children: [t("span", {
 				class: "full",
-				style: { "--t": c ? Math.min(1, m / c) : 1 }
+				style: { "--t": s ? Math.min(1, m / s) : 1 }
 			}), z("agents.load", {
 				busy: m,
-				capacity: c
+				capacity: s
 			})]
 		}),
-		t !== "look" && y() && f(D, {
+		n !== "look" && d() && t(E, {
 			label: z("agents.actions", { name: p }),
-			icon: T,
-			children: [g && f("p", {
+			icon: M,
+			children: [g && t("p", {
 				class: "soft",
 				children: z("routing.skills", { skills: g })
-			}), f(n, {
+			}), t(v, {
 				bare: !0,
 				onClick: () => void r.setAgentState(i, p, h),
 				children: z(`agents.${h}`)
@@ -315,14 +315,14 @@ function dr({ row: e, group: t, supervisor: r }) {
 }
 // src/watch/board/Overdue.tsx
 function ei({ board: e }) {
-	let t = R(e).filter(({ overdue: e }) => e).length;
-	return f("div", {
+	let n = R(e).filter(({ overdue: e }) => e).length;
+	return t("div", {
 		role: "alert",
-		class: t ? "news bad" : "news",
-		children: [t > 0 && f("span", {
+		class: n ? "news bad" : "news",
+		children: [n > 0 && t("span", {
 			class: "grow",
-			children: z("overdue.count", { count: t })
-		}), t > 0 && O.value.state !== "overdue" && f(n, {
+			children: z("overdue.count", { count: n })
+		}), n > 0 && D.value.state !== "overdue" && t(v, {
 			small: !0,
 			onClick: () => N({
 				state: "overdue",
@@ -350,7 +350,7 @@ function ti(e, t, n) {
 	}))];
 }
 function W(e, t, n = "") {
-	let r = d(!1), i = h(e), a = h(n), o = a.current === n;
+	let r = A(!1), i = x(e), a = x(n), o = a.current === n;
 	a.current = n;
 	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
 		row: e,
@@ -382,41 +382,41 @@ var G = 50, ni = [
 	"open",
 	"after"
 ];
-function ri({ supervisor: e, board: t }) {
-	let r = d(G), i = O.value, a = on(R(t), i, {
-		late: c.value - B.value * 1e3,
-		unitOf: (e) => A.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: u
-	}), { list: o, hands: s } = W(a, ({ session: e }) => e, JSON.stringify(i)), l = [
+function ri({ supervisor: e, board: n }) {
+	let r = A(G), i = D.value, a = on(R(n), i, {
+		late: k.value - B.value * 1e3,
+		unitOf: (e) => s.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: j
+	}), { list: o, hands: c } = W(a, ({ session: e }) => e, JSON.stringify(i)), l = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => i[e]), p = t.more.waiting + t.more.open;
-	return f("section", {
+	].some((e) => i[e]), u = n.more.waiting + n.more.open;
+	return t("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			f("h2", {
+			t("h2", {
 				id: "people",
 				children: [
 					z("people.title"),
 					" ",
-					f("span", { children: [
+					t("span", { children: [
 						z("people.count", { count: a.length }),
 						" ",
-						p > 0 && z("people.more", { count: p })
+						u > 0 && z("people.more", { count: u })
 					] })
 				]
 			}),
-			f(ii, { board: t }),
-			o.length === 0 ? f("p", {
+			t(ii, { board: n }),
+			o.length === 0 ? t("p", {
 				class: "none",
 				children: [
 					z(l ? "people.noneFound" : "people.none"),
 					" ",
-					l && f(n, {
+					l && t(v, {
 						small: !0,
 						onClick: () => N({
 							state: "",
@@ -428,28 +428,28 @@ function ri({ supervisor: e, board: t }) {
 						children: z("people.clear")
 					})
 				]
-			}) : f("table", {
+			}) : t("table", {
 				class: "waits",
-				...s,
-				children: [f("thead", { children: f("tr", { children: [
+				...c,
+				children: [t("thead", { children: t("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => f("th", {
+				].map((e) => t("th", {
 					scope: "col",
 					class: e,
-					children: f("span", {
+					children: t("span", {
 						class: "unseen",
 						children: z(`people.${e}`)
 					})
-				}, e)) }) }), f("tbody", { children: o.slice(0, r.value).map(({ row: t, gone: n }) => f(oi, {
-					row: t,
-					gone: n,
+				}, e)) }) }), t("tbody", { children: o.slice(0, r.value).map(({ row: n, gone: r }) => t(oi, {
+					row: n,
+					gone: r,
 					supervisor: e
-				}, t.session)) })]
+				}, n.session)) })]
 			}),
-			o.length > r.value && f(n, {
+			o.length > r.value && t(v, {
 				bare: !0,
 				small: !0,
 				class: "rest",
@@ -460,39 +460,39 @@ function ri({ supervisor: e, board: t }) {
 	});
 }
 function ii({ board: e }) {
-	let t = (e) => e === "late" ? z("people.late", { time: j(B.value) }) : z(e ? `people.${e}` : "people.all"), n = A.value?.services ?? [];
-	return f("div", {
+	let n = (e) => e === "late" ? z("people.late", { time: I(B.value) }) : z(e ? `people.${e}` : "people.all"), r = s.value?.services ?? [];
+	return t("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": z("people.title"),
 		children: [
-			f("label", {
+			t("label", {
 				class: "find",
-				children: [f(at, {}), f("input", {
+				children: [t(oe, {}), t("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: z("people.find"),
 					"aria-label": z("people.find"),
-					value: O.value.text ?? "",
+					value: D.value.text ?? "",
 					onInput: ({ currentTarget: e }) => N({ text: e.value })
 				})]
 			}),
-			f(K, {
+			t(K, {
 				name: "state",
 				label: z("people.state"),
-				all: ni.map((e) => [e, t(e)])
+				all: ni.map((e) => [e, n(e)])
 			}),
-			f(K, {
+			t(K, {
 				name: "queue",
 				label: z("people.queue"),
-				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, x(e)])]
+				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, y(e)])]
 			}),
-			n.length > 1 && f(K, {
+			r.length > 1 && t(K, {
 				name: "service",
 				label: z("people.service"),
-				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, _(e)])]
+				all: [["", z("people.anyService")], ...r.map(({ service: e }) => [e, S(e)])]
 			}),
-			f(K, {
+			t(K, {
 				name: "agent",
 				label: z("people.agent"),
 				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -500,89 +500,89 @@ function ii({ board: e }) {
 		]
 	});
 }
-function K({ name: e, label: t, all: n }) {
-	let r = O.value[e] ?? "";
-	return f("select", {
-		class: `pick ${r ? "on" : ""}`,
-		"aria-label": t,
-		title: t,
-		value: r,
+function K({ name: e, label: n, all: r }) {
+	let i = D.value[e] ?? "";
+	return t("select", {
+		class: `pick ${i ? "on" : ""}`,
+		"aria-label": n,
+		title: n,
+		value: i,
 		onChange: ({ currentTarget: t }) => N({ [e]: t.value }),
-		children: n.map(([e, t]) => f("option", {
+		children: r.map(([e, n]) => t("option", {
 			value: e,
-			children: t
+			children: n
 		}, e))
 	});
 }
 function ai({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? z("people.inLine", { queue: o(x(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: o(u(n)) }) : z("people.alone");
+	return e === "waiting" ? z("people.inLine", { queue: _(y(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: _(j(n)) }) : z("people.alone");
 }
-function oi({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: a, state: l, since: u } = e, d = i || z("people.customer"), p = l === "waiting" ? L(u) : null, m = p?.seconds ?? (c.value - Date.parse(u)) / 1e3;
-	return f("tr", {
-		class: t ? "gone" : "",
+function oi({ row: e, gone: n, supervisor: r }) {
+	let { session: a, nick: o, service: s, state: c, since: l } = e, u = o || z("people.customer"), d = c === "waiting" ? L(l) : null, f = d?.seconds ?? (k.value - Date.parse(l)) / 1e3;
+	return t("tr", {
+		class: n ? "gone" : "",
 		children: [
-			f("th", {
+			t("th", {
 				scope: "row",
-				children: f("button", {
+				children: t("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("act.lookAt", { name: o(d) }),
-					disabled: t,
-					onClick: () => n.monitor(r),
-					children: d
+					title: z("act.lookAt", { name: _(u) }),
+					disabled: n,
+					onClick: () => r.monitor(a),
+					children: u
 				})
 			}),
-			f("td", {
+			t("td", {
 				class: "middle",
-				children: [f("span", {
+				children: [t("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						f(V, { channel: e.channel }),
+						t(V, { channel: e.channel }),
 						" ",
-						_(a)
+						S(s)
 					]
-				}), !t && f(si, {
+				}), !n && t(si, {
 					row: e,
-					name: d,
-					supervisor: n
+					name: u,
+					supervisor: r
 				})]
 			}),
-			f("td", {
+			t("td", {
 				class: "cut",
 				title: e.overdue ? z("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && f(s, {
+					e.overdue && !n && t(i, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && f("span", {
+					e.overdue && !n && t("span", {
 						class: "unseen",
 						children: z("people.overdue")
 					}),
-					t ? z("people.gone") : ai(e)
+					n ? z("people.gone") : ai(e)
 				]
 			}),
-			f("td", {
-				class: `n time ${p?.heat ?? ""}`,
-				children: t ? "–" : j(m)
+			t("td", {
+				class: `n time ${d?.heat ?? ""}`,
+				children: n ? "–" : I(f)
 			})
 		]
 	});
 }
-function si({ row: { session: e, state: t, agent: r }, name: i, supervisor: a }) {
+function si({ row: { session: e, state: n, agent: r }, name: i, supervisor: a }) {
 	let { take: o } = a, s = o.wanted.value.has(e);
-	return f("span", {
+	return t("span", {
 		class: "acts",
 		children: [
-			f(n, {
+			t(v, {
 				small: !0,
 				onClick: () => a.monitor(e),
 				children: z("act.look")
 			}),
-			f(n, {
+			t(v, {
 				small: !0,
 				title: z("act.routingLong"),
 				onClick: () => a.dialog.value = {
@@ -592,7 +592,7 @@ function si({ row: { session: e, state: t, agent: r }, name: i, supervisor: a })
 				},
 				children: z("act.routing")
 			}),
-			t !== "after" && f(n, {
+			n !== "after" && t(v, {
 				small: !0,
 				onClick: () => a.dialog.value = {
 					what: "hand",
@@ -601,7 +601,7 @@ function si({ row: { session: e, state: t, agent: r }, name: i, supervisor: a })
 				},
 				children: z("act.hand")
 			}),
-			t !== "after" && r !== a.me && (s || o.isPossible) && f(n, {
+			n !== "after" && r !== a.me && (s || o.isPossible) && t(v, {
 				small: !0,
 				disabled: s,
 				onClick: () => void o.go(e, r),
@@ -611,170 +611,170 @@ function si({ row: { session: e, state: t, agent: r }, name: i, supervisor: a })
 	});
 }
 // src/watch/board/Queues.tsx
-function ci({ queues: e, trend: t }) {
-	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
-	return f("section", {
+function ci({ queues: e, trend: n }) {
+	let { list: r, hands: i } = W(cn(e), ({ queue: e }) => e);
+	return t("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [f("h2", {
+		children: [t("h2", {
 			id: "queues",
 			children: [
 				z("queues.title"),
 				" ",
-				f("span", { children: z("queues.order") })
+				t("span", { children: z("queues.order") })
 			]
-		}), e.length === 0 ? f("p", {
+		}), e.length === 0 ? t("p", {
 			class: "none",
 			children: z("queues.none")
-		}) : f("table", {
+		}) : t("table", {
 			class: "queues",
-			...r,
-			children: [f("thead", { children: f("tr", { children: [
-				f("th", {
+			...i,
+			children: [t("thead", { children: t("tr", { children: [
+				t("th", {
 					scope: "col",
-					children: f("span", {
+					children: t("span", {
 						class: "unseen",
 						children: z("queues.name")
 					})
 				}),
-				f("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.line")
 				}),
-				f("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.longest")
 				}),
-				f("th", {
+				t("th", {
 					scope: "col",
 					class: "n estimate",
 					children: z("queues.estimate")
 				}),
-				f("th", {
+				t("th", {
 					scope: "col",
 					class: "hour",
 					children: z("queues.hour")
 				}),
-				f("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.room")
 				}),
-				f("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.staffed")
 				})
-			] }) }), f("tbody", { children: n.map(({ row: e }) => f(li, {
+			] }) }), t("tbody", { children: r.map(({ row: e }) => t(li, {
 				row: e,
-				trend: t
+				trend: n
 			}, e.queue)) })]
 		})]
 	});
 }
-function li({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), l = x(n), u = O.value.queue === n;
-	return f("tr", {
-		class: s.heat,
+function li({ row: e, trend: n }) {
+	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, c = L(a), l = y(r), u = D.value.queue === r;
+	return t("tr", {
+		class: c.heat,
 		children: [
-			f("th", {
+			t("th", {
 				scope: "row",
-				children: [f("span", {
-					class: `tide ${s.heat}`,
-					style: { "--t": s.part }
-				}), f("button", {
+				children: [t("span", {
+					class: `tide ${c.heat}`,
+					style: { "--t": c.part }
+				}), t("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
 					title: z("queues.show", { queue: l }),
 					"aria-pressed": u,
-					onClick: () => N({ queue: u ? "" : n }),
+					onClick: () => N({ queue: u ? "" : r }),
 					children: l
 				})]
 			}),
-			f("td", {
+			t("td", {
 				class: "n",
-				children: r
+				children: i
 			}),
-			f("td", {
+			t("td", {
 				class: "n time",
-				children: i ? j(s.seconds) : "–"
+				children: a ? I(c.seconds) : "–"
 			}),
-			f("td", {
+			t("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? j(e.wait_s) : "–"
+				children: i > 0 && typeof e.wait_s == "number" ? I(e.wait_s) : "–"
 			}),
-			f("td", {
+			t("td", {
 				class: "hour",
-				children: f(di, { counts: an(t, n, c.value) })
+				children: t(di, { counts: an(n, r, k.value) })
 			}),
-			f("td", {
-				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
-				children: a
-			}),
-			f("td", {
-				class: "n",
+			t("td", {
+				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
 				children: o
+			}),
+			t("td", {
+				class: "n",
+				children: s
 			})
 		]
 	});
 }
 var q = 110, ui = 20;
 function di({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return f("svg", {
+	let n = Math.max(0, ...e.map((e) => e ?? 0)), r = q / (e.length - 1), i = (e, t) => `${(t * r).toFixed(1)} ${(18 - e / Math.max(4, n) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
+	return t("svg", {
 		class: "spark",
 		viewBox: `0 0 ${q} ${ui}`,
 		role: "img",
-		"aria-label": z("queues.hourIs", { most: t }),
-		children: f("path", { d: i })
+		"aria-label": z("queues.hourIs", { most: n }),
+		children: t("path", { d: a })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ea({ chat: e, socket: t, name: r }) {
-	let i = e.summary.value.mode === "open", a = d("all"), s = i ? a.value : "staff", c = o(r);
-	return f(tn, {
-		class: s === "staff" ? "whispers" : "",
-		draft: e.draft(s),
-		label: s === "staff" ? z("write.coach", { name: c }) : E("write.label"),
-		hint: s === "staff" ? z("write.coach", { name: c }) : E("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: s }),
-		onTyping: (n) => {
-			s === "all" && t.send({
+function ea({ chat: e, socket: n, name: r }) {
+	let i = e.summary.value.mode === "open", a = A("all"), o = i ? a.value : "staff", s = _(r);
+	return t(tn, {
+		class: o === "staff" ? "whispers" : "",
+		draft: e.draft(o),
+		label: o === "staff" ? z("write.coach", { name: s }) : b("write.label"),
+		hint: o === "staff" ? z("write.coach", { name: s }) : b("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: o }),
+		onTyping: (t) => {
+			o === "all" && n.send({
 				op: "typing",
 				session: e.session,
-				on: n
+				on: t
 			});
 		},
-		before: i && f("fieldset", {
+		before: i && t("fieldset", {
 			class: "switch",
-			children: [f("legend", {
+			children: [t("legend", {
 				class: "unseen",
 				children: z("write.to")
-			}), ["all", "staff"].map((t) => f("label", { children: [
-				f("input", {
+			}), ["all", "staff"].map((n) => t("label", { children: [
+				t("input", {
 					type: "radio",
 					name: `to-${e.session}`,
-					checked: s === t,
-					onChange: () => a.value = t
+					checked: o === n,
+					onChange: () => a.value = n
 				}),
-				t === "staff" && f(se, { size: "small" }),
-				f("span", {
+				n === "staff" && t(P, { size: "small" }),
+				t("span", {
 					class: "cut",
-					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: c })
+					children: n === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: s })
 				})
-			] }, t))]
+			] }, n))]
 		}),
-		after: f(n, {
+		after: t(v, {
 			type: "submit",
 			primary: !0,
-			iconLabel: E("write.send"),
-			icon: rt,
+			iconLabel: b("write.send"),
+			icon: st,
 			class: "send"
 		})
-	}, s);
+	}, o);
 }
 // src/watch/monitored/ChatCard.tsx
 var ta = [
@@ -785,51 +785,51 @@ var ta = [
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ra({ chat: e, supervisor: t }) {
-	let { model: r } = e, i = e.summary.value, s = i.nick || z("people.customer"), c = L(i.waitingSince), l = r.events.value.length === 0, d = i.queue ? x(i.queue) : i.service && _(i.service), p = i.agent === t.me;
-	return f("article", {
+function ra({ chat: e, supervisor: r }) {
+	let { model: i } = e, a = e.summary.value, o = a.nick || z("people.customer"), s = L(a.waitingSince), c = i.events.value.length === 0, l = a.queue ? y(a.queue) : a.service && S(a.service), u = a.agent === r.me;
+	return t("article", {
 		class: "seat",
-		"aria-label": z("seat.title", { name: o(s) }),
+		"aria-label": z("seat.title", { name: _(o) }),
 		children: [
-			f("header", {
-				class: `tide ${c.heat}`,
-				style: { "--t": c.part },
+			t("header", {
+				class: `tide ${s.heat}`,
+				style: { "--t": s.part },
 				children: [
-					f("h3", {
+					t("h3", {
 						class: "cut",
 						dir: "auto",
-						children: l ? z("seat.loads") : s
+						children: c ? z("seat.loads") : o
 					}),
-					f(V, { channel: i.channel }),
-					f("span", {
+					t(V, { channel: a.channel }),
+					t("span", {
 						class: "soft cut grow small-text",
-						children: [d, i.agent && z("people.with", { agent: o(u(i.agent)) })].filter(Boolean).join(" · ")
+						children: [l, a.agent && z("people.with", { agent: _(j(a.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && f("span", {
+					a.waitingSince && t("span", {
 						class: "time",
-						title: z("seat.waits", { time: j(c.seconds) }),
-						children: j(c.seconds)
+						title: z("seat.waits", { time: I(s.seconds) }),
+						children: I(s.seconds)
 					}),
-					!i.isClosed && !l && f(aa, {
+					!a.isClosed && !c && t(aa, {
 						chat: e,
-						name: s,
-						supervisor: t
+						name: o,
+						supervisor: r
 					}),
-					f(n, {
+					t(v, {
 						bare: !0,
 						small: !0,
 						iconLabel: z("seat.leave"),
-						icon: w,
-						onClick: () => t.leave(e)
+						icon: f,
+						onClick: () => r.leave(e)
 					})
 				]
 			}),
-			f(nr, {
-				model: r,
-				canWrite: i.mode === "open" && !i.isClosed,
-				children: [f(dt, { model: r }), f(ut, {
-					model: r,
-					explain: a,
+			t(nr, {
+				model: i,
+				canWrite: a.mode === "open" && !a.isClosed,
+				children: [t(dt, { model: i }), t(ut, {
+					model: i,
+					explain: n,
 					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
 					onEdit: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
@@ -838,52 +838,52 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			i.isClosed ? f("p", {
+			a.isClosed ? t("p", {
 				class: "under",
 				children: z("seat.over")
-			}) : f("footer", { children: [p ? f("p", {
+			}) : t("footer", { children: [u ? t("p", {
 				class: "under",
 				children: [
 					z("seat.yours"),
 					" ",
-					f("a", {
+					t("a", {
 						...F("watch", ""),
 						children: z("seat.desk")
 					})
 				]
-			}) : f(ia, {
+			}) : t(ia, {
 				chat: e,
-				supervisor: t
-			}), (i.mode === "coach" || i.mode === "open") && f(ea, {
+				supervisor: r
+			}), (a.mode === "coach" || a.mode === "open") && t(ea, {
 				chat: e,
-				socket: t.socket,
-				name: s
+				socket: r.socket,
+				name: o
 			})] })
 		]
 	});
 }
-function ia({ chat: e, supervisor: t }) {
-	let { mode: n } = e.summary.value;
-	return f("fieldset", {
+function ia({ chat: e, supervisor: n }) {
+	let { mode: r } = e.summary.value;
+	return t("fieldset", {
 		class: "switch",
-		children: [f("legend", {
+		children: [t("legend", {
 			class: "unseen",
 			children: z("seat.part")
-		}), ta.map((r) => f("label", { children: [f("input", {
+		}), ta.map((i) => t("label", { children: [t("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: n === r,
-			onChange: () => t.join(e, r)
-		}), z(`seat.${r}`)] }, r))]
+			checked: r === i,
+			onChange: () => n.join(e, i)
+		}), z(`seat.${i}`)] }, i))]
 	});
 }
-function aa({ chat: { session: e, summary: t }, name: r, supervisor: i }) {
+function aa({ chat: { session: e, summary: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return f(D, {
+	return t(E, {
 		label: z("seat.more"),
-		icon: T,
+		icon: M,
 		children: [
-			f(n, {
+			t(v, {
 				bare: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
@@ -892,13 +892,13 @@ function aa({ chat: { session: e, summary: t }, name: r, supervisor: i }) {
 				},
 				children: z("act.hand")
 			}),
-			t.value.agent !== i.me && (o || a.isPossible) && f(n, {
+			n.value.agent !== i.me && (o || a.isPossible) && t(v, {
 				bare: !0,
 				disabled: o,
-				onClick: () => void a.go(e, t.value.agent || null),
+				onClick: () => void a.go(e, n.value.agent || null),
 				children: z(o ? "act.taking" : "act.take")
 			}),
-			f(n, {
+			t(v, {
 				bare: !0,
 				onClick: () => i.dialog.value = {
 					what: "routing",
@@ -907,7 +907,7 @@ function aa({ chat: { session: e, summary: t }, name: r, supervisor: i }) {
 				},
 				children: z("act.routingLong")
 			}),
-			f(n, {
+			t(v, {
 				bare: !0,
 				onClick: () => i.dialog.value = {
 					what: "close",
@@ -921,36 +921,36 @@ function aa({ chat: { session: e, summary: t }, name: r, supervisor: i }) {
 }
 // src/watch/monitored/ChatGrid.tsx
 function oa({ supervisor: e }) {
-	let t = e.chats.value, r = t.filter(({ summary: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return f("section", {
+	let n = e.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
+	return t("section", {
 		class: "seats",
 		"aria-label": z("seats.title"),
-		children: [(e.followed.value.length > 0 || r > 0) && f("header", { children: [
-			e.followed.value.map((t) => f("span", {
+		children: [(e.followed.value.length > 0 || r > 0) && t("header", { children: [
+			e.followed.value.map((n) => t("span", {
 				class: "chip",
-				children: [z("seats.of", { name: o(u(t)) }), f("button", {
+				children: [z("seats.of", { name: _(j(n)) }), t("button", {
 					type: "button",
 					class: "link",
-					"aria-label": z("agents.unfollow", { name: u(t) }),
-					onClick: () => e.unfollow(t),
+					"aria-label": z("agents.unfollow", { name: j(n) }),
+					onClick: () => e.unfollow(n),
 					children: z("seats.stop")
 				})]
-			}, t)),
-			f("span", { class: "grow" }),
-			r > 0 && f(n, {
+			}, n)),
+			t("span", { class: "grow" }),
+			r > 0 && t(v, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
 				children: z("seats.clear", { count: r })
 			})
-		] }), f("div", {
+		] }), t("div", {
 			class: "grid",
-			children: [t.map((t) => f(ra, {
-				chat: t,
+			children: [n.map((n) => t(ra, {
+				chat: n,
 				supervisor: e
-			}, t.session)), i.map((e) => f("p", {
+			}, n.session)), i.map((e) => t("p", {
 				class: "seat none",
-				children: z("seats.quiet", { name: o(u(e)) })
+				children: z("seats.quiet", { name: _(j(e)) })
 			}, e))]
 		})]
 	});
@@ -1040,16 +1040,16 @@ function ca(e, t, n) {
 }
 // src/watch/monitored/chat.ts
 var Y = class {
-	constructor(e, { socket: n, store: i, me: a, followed: o = "" }) {
-		t(this, "session", void 0), t(this, "model", void 0), t(this, "summary", void 0), t(this, "followed", void 0), t(this, "store", void 0), t(this, "next", J), this.session = e, this.store = i, this.followed = o, this.model = n.open(e, {
-			serverResumes: o !== "",
+	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
+		O(this, "session", void 0), O(this, "model", void 0), O(this, "summary", void 0), O(this, "followed", void 0), O(this, "store", void 0), O(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = ca(this.next, e, a);
+				this.next = ca(this.next, e, r);
 			}
-		}), this.summary = r(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = o(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
-		return st(this.store, `session.${this.session}.draft.${e}`);
+		return ct(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1068,22 +1068,22 @@ var Y = class {
 	}
 }, la = 3e4, ua = class {
 	constructor(e) {
-		t(this, "own", v(null)), t(this, "wanted", v(new Set())), t(this, "supervisor", void 0), t(this, "before", null), this.supervisor = e;
+		O(this, "own", m(null)), O(this, "wanted", m(new Set())), O(this, "supervisor", void 0), O(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (y() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (d() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
 		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: P(),
+				id: T(),
 				...t ? { from: t } : {}
 			};
-			await M("POST /v1/sessions/{session}/pull", {
+			await C("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
@@ -1093,10 +1093,10 @@ var Y = class {
 		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: P(),
+					id: T(),
 					agent: this.supervisor.me
 				};
-				await M("POST /v1/sessions/{session}/transfer", {
+				await C("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
@@ -1107,7 +1107,7 @@ var Y = class {
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !y() && this.answer(t);
+		e && (this.own.value = e), t && !d() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,12 +1115,12 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: P(),
+				id: T(),
 				session: t
 			}
 		};
-		if (!n) return void M("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(z("take.done"), () => M("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void C("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(z("take.done"), () => C("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
@@ -1134,30 +1134,30 @@ var Y = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await M("POST /v1/agents/me/state", { body: {
-			id: P(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await C("POST /v1/agents/me/state", { body: {
+			id: T(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await M("POST /v1/agents/me/state", { body: {
-			id: P(),
+		this.before = null, e && await C("POST /v1/agents/me/state", { body: {
+			id: T(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, X = 200, Z = new oe("sessionStorage", "holdfast.watch."), da = class {
+}, X = 200, Z = new le("sessionStorage", "holdfast.watch."), da = class {
 	constructor(e) {
-		t(this, "socket", void 0), t(this, "board", v(null)), t(this, "chats", v([])), t(this, "followed", v(Z.get("followed") ?? [])), t(this, "feedback", v(null)), t(this, "dialog", v(null)), t(this, "trends", new ln(Z)), t(this, "take", void 0), t(this, "me", void 0), t(this, "isUnsupported", v(!1)), t(this, "stopTrends", () => {}), t(this, "boardRequestId", ""), t(this, "followRequests", new Map()), this.me = e.agent, this.socket = new le(e, {
+		O(this, "socket", void 0), O(this, "board", m(null)), O(this, "chats", m([])), O(this, "followed", m(Z.get("followed") ?? [])), O(this, "feedback", m(null)), O(this, "dialog", m(null)), O(this, "trends", new ln(Z)), O(this, "take", void 0), O(this, "me", void 0), O(this, "isUnsupported", m(!1)), O(this, "stopTrends", () => {}), O(this, "boardRequestId", ""), O(this, "followRequests", new Map()), this.me = e.agent, this.socket = new se(e, {
 			store: Z,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
 		}), this.take = new ua(this);
 	}
 	start() {
-		let e = r(() => Math.floor(c.value / 6e4));
-		this.stopTrends = k(() => {
+		let e = o(() => Math.floor(k.value / 6e4));
+		this.stopTrends = u(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.monitor(e);
@@ -1174,7 +1174,7 @@ var Y = class {
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = k(() => {
+		let n = u(() => {
 			t.model.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
@@ -1190,10 +1190,10 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: P(),
+			id: T(),
 			then: "keep"
 		};
-		M("POST /v1/sessions/{session}/leave", {
+		C("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = P();
+		let t = T();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: P(),
+			id: T(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var Y = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(z("done.handed", { name: o(n) }), async () => {
+		await this.report(z("done.handed", { name: _(n) }), async () => {
 			let n = { session: e };
-			r && await M("POST /v1/sessions/{session}/notes", {
+			r && await C("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: P(),
+					id: T(),
 					text: r
 				}
-			}), await M("POST /v1/sessions/{session}/transfer", {
+			}), await C("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: P(),
+					id: T(),
 					...t
 				}
 			});
@@ -1241,19 +1241,19 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: P() }
+			body: { id: T() }
 		};
-		await this.report(z("done.closed"), () => M("POST /v1/sessions/{session}/close", t));
+		await this.report(z("done.closed"), () => C("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: P(),
+				id: T(),
 				state: n
 			}
 		};
-		await this.report(z(`done.${n}`, { name: t }), () => M("POST /v1/agents/{agent}/state", r));
+		await this.report(z(`done.${n}`, { name: t }), () => C("POST /v1/agents/{agent}/state", r));
 	}
 	async report(e, t) {
 		try {
@@ -1262,15 +1262,15 @@ var Y = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof ce)) throw e;
+			if (!(e instanceof ot)) throw e;
 			this.feedback.value = {
-				text: a(e.details),
+				text: n(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		b(), this.boardRequestId = P(), this.socket.send({
+		h(), this.boardRequestId = T(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1289,13 +1289,13 @@ var Y = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: a(e),
+			text: n(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(A.value?.queues.map(({ queue: e }) => e));
-		A.value && e.some(({ queue: e }) => !t.has(e)) && b();
+		let t = new Set(s.value?.queues.map(({ queue: e }) => e));
+		s.value && e.some(({ queue: e }) => !t.has(e)) && h();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1316,105 +1316,105 @@ var Y = class {
 		this.followed.value = e, Z.set("followed", e);
 	}
 };
-function eo({ who: t }) {
-	let n = ee(() => new da(t), []);
-	i(() => (n.start(), () => n.stop()), []);
-	let r = n.board.value, a = n.chats.value.length > 0 || n.followed.value.length > 0;
-	return f(de, {
+function eo({ who: e }) {
+	let n = te(() => new da(e), []);
+	c(() => (n.start(), () => n.stop()), []);
+	let r = n.board.value, i = n.chats.value.length > 0 || n.followed.value.length > 0;
+	return t(w, {
 		page: "watch",
 		socket: n.socket,
-		status: f(io, { supervisor: n }),
-		children: [f("main", {
-			class: `page ${a ? "watching" : ""}`,
+		status: t(io, { supervisor: n }),
+		children: [t("main", {
+			class: `page ${i ? "watching" : ""}`,
 			children: [
-				f("header", { children: [
-					f("h1", { children: z("title") }),
-					f(no, {}),
-					f(Q, {}),
-					f("span", { class: "grow" }),
-					f("a", {
+				t("header", { children: [
+					t("h1", { children: z("title") }),
+					t(no, {}),
+					t(Q, {}),
+					t("span", { class: "grow" }),
+					t("a", {
 						class: "button bare low",
 						href: function() {
-							let e = O.value.unit;
-							return `${tt("watch/wall")}?${new URLSearchParams({
+							let e = D.value.unit;
+							return `${et("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [f(e, {}), z("wall.open")]
+						children: [t(at, {}), z("wall.open")]
 					})
 				] }),
-				f(ro, { supervisor: n }),
-				p.value ? r ? f(to, {
+				t(ro, { supervisor: n }),
+				ae.value ? r ? t(to, {
 					supervisor: n,
 					board: r
-				}) : f(ao, { isOld: n.isUnsupported.value }) : f(oo, {})
+				}) : t(ao, { isOld: n.isUnsupported.value }) : t(oo, {})
 			]
-		}), f(sr, { supervisor: n })]
+		}), t(sr, { supervisor: n })]
 	});
 }
-function to({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = dn(t, O.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return f(C, { children: [
-		t.partial && f("p", {
+function to({ supervisor: e, board: n }) {
+	let r = e.trends.trend.value, i = dn(n, D.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return t(p, { children: [
+		n.partial && t("p", {
 			class: "notice",
 			role: "status",
 			children: z("board.partial")
 		}),
-		f(ei, { board: t }),
-		f(sn, {
-			board: r,
-			trend: n
+		t(ei, { board: n }),
+		t(sn, {
+			board: i,
+			trend: r
 		}),
-		f("div", {
+		t("div", {
 			class: "split",
-			children: [f("div", {
+			children: [t("div", {
 				class: "stack",
 				children: [
-					f(ci, {
-						queues: r.queues,
-						trend: n
+					t(ci, {
+						queues: i.queues,
+						trend: r
 					}),
-					f(ri, {
+					t(ri, {
 						supervisor: e,
-						board: t
+						board: n
 					}),
-					i && f(U, {
-						agents: r.agents,
+					a && t(U, {
+						agents: i.agents,
 						supervisor: e
 					})
 				]
-			}), i ? f(oa, { supervisor: e }) : f(U, {
-				agents: r.agents,
+			}), a ? t(oa, { supervisor: e }) : t(U, {
+				agents: i.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
 function no() {
-	let e = A.value?.units ?? [];
+	let e = s.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = z("filter.unit");
-	return f("select", {
+	let n = z("filter.unit");
+	return t("select", {
 		class: "pick",
-		"aria-label": t,
-		title: t,
-		value: O.value.unit ?? "",
+		"aria-label": n,
+		title: n,
+		value: D.value.unit ?? "",
 		onChange: ({ currentTarget: e }) => N({ unit: e.value }),
-		children: [f("option", {
+		children: [t("option", {
 			value: "",
 			children: z("filter.units")
-		}), e.map(({ unit: e, title: t }) => f("option", {
+		}), e.map(({ unit: e, title: n }) => t("option", {
 			value: e,
-			children: t || e
+			children: n || e
 		}, e))]
 	});
 }
 function Q() {
-	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
-	return f("select", {
+	let e = z("filter.limit"), n = [...new Set([...nn, B.value])].sort((e, t) => e - t);
+	return t("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
@@ -1422,57 +1422,57 @@ function Q() {
 		onChange: ({ currentTarget: e }) => {
 			un(Number(e.value)), N({ limit: "" });
 		},
-		children: t.map((e) => f("option", {
+		children: n.map((e) => t("option", {
 			value: e,
-			children: z("filter.limitIs", { time: j(e) })
+			children: z("filter.limitIs", { time: I(e) })
 		}, e))
 	});
 }
 function ro({ supervisor: e }) {
-	let t = e.feedback.value, r = d(0);
-	return l(() => {
-		e.feedback.value && (r.value = c.peek());
-	}), l(() => {
-		c.value - r.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), f("div", {
-		role: t?.isError ? "alert" : "status",
-		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && f(C, { children: [f("span", {
+	let n = e.feedback.value, r = A(0);
+	return g(() => {
+		e.feedback.value && (r.value = k.peek());
+	}), g(() => {
+		k.value - r.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), t("div", {
+		role: n?.isError ? "alert" : "status",
+		class: `news ${n?.isError ? "bad" : ""}`,
+		children: n && t(p, { children: [t("span", {
 			class: "grow",
-			children: t.text
-		}), f(n, {
+			children: n.text
+		}), t(v, {
 			bare: !0,
 			small: !0,
 			iconLabel: z("news.away"),
-			icon: w,
+			icon: f,
 			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
 function io({ supervisor: e }) {
-	let t = e.take.own.value?.busy ?? 0;
-	return f("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
+	let n = e.take.own.value?.busy ?? 0;
+	return t("span", { children: n ? z("status.own", { count: n }) : z("status.watch") });
 }
-var ao = ({ isOld: e }) => f("p", {
+var ao = ({ isOld: e }) => t("p", {
 	class: "empty",
 	role: "status",
 	children: z(e ? "board.old" : "board.waits")
-}), oo = () => f("div", {
+}), oo = () => t("div", {
 	class: "empty",
 	children: [
-		f("h2", { children: z("need.supervisor") }),
-		f("p", { children: z("need.how") }),
-		f("a", {
+		t("h2", { children: z("need.supervisor") }),
+		t("p", { children: z("need.how") }),
+		t("a", {
 			...F("watch", ""),
 			children: z("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await re(navigator.languages, ot), $ && m(f(
+await e(navigator.languages, de), $ && rt(t(
 	// src/watch/Watch.tsx
 	function() {
-		let e = g.value;
-		return e ? f(eo, { who: e }, e.agent) : f(it, {});
+		let e = ie.value;
+		return e ? t(eo, { who: e }, e.agent) : t(nt, {});
 	},
 	{}
 ), $);

@@ -1,0 +1,30 @@
+// src/admin/audit/i18n/de.ts
+var e = {
+	"filter.label": "Filter",
+	"filter.from": "Von",
+	"filter.to": "Bis",
+	"filter.go": "Suchen",
+	"filter.clear": "Filter zurücksetzen",
+	"filter.order": "Der letzte Tag darf nicht vor dem ersten liegen.",
+	time: "Zeit",
+	actor: "Wer",
+	action: "Aktion",
+	object: "Objekt",
+	"object.hint": "ID oder Name",
+	outcome: "Ergebnis",
+	origin: "Herkunft",
+	"outcome.requested": "Angefordert",
+	"outcome.done": "Erledigt",
+	"outcome.rejected": "Abgelehnt",
+	"outcome.unknown": "Unbekannt",
+	entries: "Protokolleinträge",
+	lost: "Verlorene Einträge: {number}",
+	loading: "Wird geladen…",
+	none: "Kein Eintrag passt.",
+	noneYet: "Bisher passt kein Eintrag. Ältere Einträge wurden noch nicht durchsucht.",
+	shown: "Angezeigte Einträge: {number}",
+	more: "Ältere Einträge anzeigen",
+	export: "CSV exportieren",
+	level: "Das Protokoll benötigt Speicherstufe 3. Fügen Sie der Konfiguration einen Abschnitt [privacy] hinzu."
+};
+export { e as default };
