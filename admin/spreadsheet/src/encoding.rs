@@ -42,6 +42,7 @@ enum Table {
 }
 
 impl Encoding {
+    /// The encoding of Rust strings.
     pub const UTF_8: Self = Self(Table::Web(UTF_8));
 
     /// The encoding with this name or alias.

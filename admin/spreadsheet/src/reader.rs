@@ -57,11 +57,13 @@ impl<R: Read> Reader<R> {
         Ok(Self { records, header, separator })
     }
 
+    /// The header row, with cleaned cells.
     #[must_use]
     pub const fn header(&self) -> &Record {
         &self.header
     }
 
+    /// The declared or detected separator.
     #[must_use]
     pub const fn separator(&self) -> u8 {
         self.separator

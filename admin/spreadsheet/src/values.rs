@@ -61,11 +61,13 @@ impl Row {
         }
     }
 
+    /// Whether it has no problem.
     #[must_use]
     pub const fn is_valid(&self) -> bool {
         self.problems.is_empty()
     }
 
+    /// The value of a field, unless it is empty.
     #[must_use]
     pub fn get(&self, field: &str) -> Option<&str> {
         self.values.get(field).map(String::as_str)

@@ -24,7 +24,7 @@ async fn configuration(node: &Node) -> String {
 
 #[tokio::test]
 async fn agents_are_imported_as_one_version_with_working_passwords() {
-    let node = start("# A comment that stays.").await;
+    let node = start("# A comment that stays.\n[skill.contracts]").await;
     let before = configuration(&node).await;
     let shown = preview(&node, "agents", FILE).await;
     assert_eq!(

@@ -18,7 +18,7 @@ async fn import(node: &Node, key: &str, file: &str) -> (Value, Value) {
 
 #[tokio::test]
 async fn contacts_are_added_and_updated_but_never_merged() {
-    let node = start("[unit.other]").await;
+    let node = start("[contacts]\nphone_region = 'DE'\n[unit.other]\ntitle = 'Other'").await;
     let file = "Kundennummer;E-Mail;Telefon;Vorname;Nachname;Attribut: Notiz;Einheit\n\
         =\"007\";Ida@Example.com;030 23125007;Ida;Lang;card 4111 1111 1111 1111;\n\
         8;;030 23125007;Jo;Lang;;\n;kim@example.com;;Kim;;;\n9;;4,93023E+11;;;;\n;no address;;;;;\n\
