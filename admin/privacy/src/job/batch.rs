@@ -8,7 +8,8 @@ use holdfast_core::contact::ContactErasure;
 use holdfast_core::metrics;
 use holdfast_core::session::Refusal;
 use holdfast_core::shard::api::RequestError;
-use holdfast_core::types::JournalId;
+use holdfast_core::store::reading;
+use holdfast_core::types::{JournalId, SessionId};
 use tokio::sync::MutexGuard;
 
 use super::Job;
@@ -131,12 +132,21 @@ impl Turn<'_> {
 impl Job {
     async fn stop(&self, subject: &Subject) -> Result<()> {
         match subject {
+            // Asking its owner would load it, and an empty journal cannot be erased while it is in memory.
+            Subject::Conversation { session } if self.has_no_events(*session).await? => Ok(()),
             Subject::Conversation { session } => {
                 let stopped = self.eraser.stop(*session).await;
                 stopped.map(drop).map_err(|error| failure(format!("ending conversation {session}"), error))
             }
             Subject::AgentDay { .. } | Subject::Contact { .. } => Ok(()),
         }
+    }
+
+    /// Whether the conversation began after a restored backup, or its import was interrupted.
+    async fn has_no_events(&self, session: SessionId) -> Result<bool> {
+        let source = &self.privacy.source;
+        let has_record = reading::proof(&*source.rows(), &JournalId::Session(session)).await?.is_some();
+        Ok(!has_record && matches!(source.conversation(session).await, Ok(None)))
     }
 
     /// Returns `false` if the subject turns out to be in use, and is kept.

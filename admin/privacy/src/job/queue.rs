@@ -119,33 +119,20 @@ impl Job {
         let search_pending = if needs_purge { self.purge_search().await } else { Vec::new() };
         for (entry, checked) in due.iter().zip(results) {
             let result = match checked {
-                Ok(checked) => self.conclude(entry, checked, &search_pending, state.releases).await,
+                Ok(checked) => self.certify(checked, &search_pending, entry.is_recheck).await,
                 Err(error) => Err(error),
             };
+            if let Ok(status) = result {
+                let stopped_at_release = Some(state.releases);
+                let stopped =
+                    OpenRequest { is_reserved: false, is_recheck: false, stopped_at_release, ..*entry };
+                self.replace_entry(entry, (status != Status::Complete).then_some(stopped)).await?;
+            }
             if let Some(seen) = queue.seen.get_mut(&entry.id) {
-                self.note_result(seen, result).await;
+                self.note_result(seen, result.map(drop)).await;
             }
         }
         Ok(due.len())
-    }
-
-    async fn conclude(
-        &self,
-        entry: &OpenRequest,
-        checked: Checked,
-        pending: &[String],
-        releases: u64,
-    ) -> Result<()> {
-        let next = match self.certify(checked, pending, entry.is_recheck).await? {
-            Status::Complete => None,
-            Status::Partial | Status::Running => Some(OpenRequest {
-                is_reserved: false,
-                is_recheck: false,
-                stopped_at_release: Some(releases),
-                ..*entry
-            }),
-        };
-        self.replace_entry(entry, next).await
     }
 
     /// An entry that was opened again in the meantime stays.
@@ -169,6 +156,7 @@ impl Job {
         };
         let what = format!("erasure request {}", seen.entry.id);
         seen.retry = Some(seen.retry.unwrap_or_default().after_failure(now, &what, &error));
+        self.lease.confirm().await;
         let noted = if error == PrivacyError::NoErasure && now >= seen.since + ABANDONED_AFTER {
             self.replace_entry(&seen.entry, None).await
         } else {

@@ -85,24 +85,38 @@ impl Job {
             if tally.remaining.is_empty() {
                 continue;
             }
-            *request = self.note_progress(request.id, erased).await?;
+            *request = self.note_progress(request, erased).await?;
             match turn.erase(&tally.remaining, Cause::Request).await {
                 Ok(held) => erased += tally.remaining.len() as u64 - held,
                 Err(error) => outcome = outcome.and(Err(error)),
             }
         }
         if request.needs_certificate {
-            *request = self.note_progress(request.id, erased).await?;
+            *request = self.note_progress(request, erased).await?;
         }
         outcome
     }
 
     /// It precedes every erasure, so that a successor knows that the certificate is outdated.
-    async fn note_progress(&self, id: EntryId, erased: u64) -> Result<Request> {
+    async fn note_progress(&self, request: &Request, erased: u64) -> Result<Request> {
         let note = |request: &mut Request| {
             (request.status, request.needs_certificate, request.erased) = (Status::Running, true, erased);
         };
-        self.privacy.update_request(id, note).await
+        self.update_run(request, note).await
+    }
+
+    /// Changes the request unless it was certified after this run read it. A run on an evicted node must not undo
+    /// its successor's result.
+    async fn update_run(&self, seen: &Request, change: impl Fn(&mut Request)) -> Result<Request> {
+        let change = move |stored: Option<Request>| {
+            let mut request = stored
+                .filter(|stored| stored.certificates == seen.certificates)
+                .ok_or_else(|| PrivacyError::Unavailable("the request was changed while it ran".into()))?;
+            change(&mut request);
+            Ok(Some(request))
+        };
+        self.lease.confirm().await;
+        self.privacy.update(Request::key(seen.id), change).await?.ok_or(PrivacyError::NoErasure)
     }
 
     async fn inspect(&self, sessions: &[SessionId]) -> Result<Tally> {
@@ -148,7 +162,7 @@ impl Job {
         for contact in request.contacts.clone() {
             let mut found = self.find_contact(request, contact, keep).await?;
             if matches!(found, Found::Remaining) {
-                *request = self.note_progress(request.id, request.erased).await?;
+                *request = self.note_progress(request, request.erased).await?;
                 let subject = Subject::Contact { contact, keep: keep.to_vec(), unused_since: None };
                 turn.erase(&[subject], Cause::Request).await?;
                 found = self.find_contact(request, contact, keep).await?;
@@ -164,8 +178,7 @@ impl Job {
             }
         }
         if !is_held && !request.are_contacts_erased {
-            *request =
-                self.privacy.update_request(request.id, |request| request.are_contacts_erased = true).await?;
+            *request = self.update_run(request, |request| request.are_contacts_erased = true).await?;
         }
         Ok(is_held)
     }
@@ -225,13 +238,12 @@ impl Job {
                 request.rechecked_at = Some(now);
             }
         };
-        self.lease.confirm().await;
-        let request = self.privacy.update_request(result.id, conclude).await?;
+        let request = self.update_run(&result, conclude).await?;
         if request.needs_audit {
             self.schedule_recheck(&request).await?;
             let event = JobEvent::Certified(Box::new((&request).into()));
             self.ports.audit(event).await.map_err(PrivacyError::Unavailable)?;
-            self.privacy.update_request(request.id, |request| request.needs_audit = false).await?;
+            self.update_run(&request, |request| request.needs_audit = false).await?;
         }
         Ok(status)
     }
