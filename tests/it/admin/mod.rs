@@ -8,5 +8,6 @@ mod import;
 mod init;
 mod integrations;
 mod passwords;
+mod privacy;
 mod redaction;
 mod support;

@@ -4,4 +4,4 @@ mod export;
 mod figures;
 mod record;
 mod search;
-mod support;
+pub mod support;

@@ -1,5 +1,6 @@
 //! The maintenance task and the core's ports for it, on a store in memory and a simulated clock.
 
+mod erasure;
 mod export;
 mod interrupted;
 mod ports;

@@ -25,7 +25,9 @@ use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_reports::{Day, Quarter};
 use holdfast_sample::{Plan, fill};
 use holdfast_statistics::aggregate::Summary;
-use holdfast_statistics::maintenance::{Check, Days, Difference, MaintenanceTask, backlog, request_rebuild};
+use holdfast_statistics::maintenance::{
+    Check, Days, Difference, Finalizer, MaintenanceTask, backlog, request_rebuild,
+};
 use holdfast_statistics::progress::status;
 use holdfast_statistics::stored::read_summary;
 use parking_lot::Mutex;
@@ -146,17 +148,21 @@ impl Lease for TestLease {
 }
 
 /// A running task, which ends when this is dropped.
-pub struct Running(Arc<TestLease>, AbortHandle);
+pub struct Running {
+    lease: Arc<TestLease>,
+    abort: AbortHandle,
+    pub finalizer: Finalizer,
+}
 
 impl Running {
     pub fn fence(&self) {
-        self.0.is_fenced.store(true, SeqCst);
+        self.lease.is_fenced.store(true, SeqCst);
     }
 }
 
 impl Drop for Running {
     fn drop(&mut self) {
-        self.1.abort();
+        self.abort.abort();
     }
 }
 
@@ -164,9 +170,10 @@ impl World {
     pub fn start(&self, epoch: u32) -> Running {
         let stamps = Mutex::new(ListClock::new(Epoch::new(1, epoch)));
         let lease = Arc::new(TestLease { stamps, is_fenced: AtomicBool::new(false) });
-        let (task, abort) = abortable(MaintenanceTask::new(Arc::new(self.clone())).run(lease.clone()));
+        let job = MaintenanceTask::new(Arc::new(self.clone()));
+        let (task, abort) = abortable(job.run(lease.clone()));
         self.clock.spawn(Box::pin(task.map(drop)));
-        Running(lease, abort)
+        Running { lease, abort, finalizer: job.finalizer() }
     }
 
     /// Every journal that has a record.

@@ -1,0 +1,239 @@
+//! Jobs are dropped or evicted at random moments, on a slow store that loses requests and responses, while holds
+//! race against their batches.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::future::join;
+use holdfast_core::agent::event::AgentEvent;
+use holdfast_core::center::Center;
+use holdfast_core::runtime::Runtime;
+use holdfast_core::session::event::Event;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::{Journal, JournalSource, SourceError, Sourced};
+use holdfast_core::store::rows::{
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+};
+use holdfast_core::types::{AgentId, JournalId, SessionId};
+use holdfast_privacy::api::{ErasureStatus, NewErasure, NewLegalHold};
+use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
+use parking_lot::Mutex;
+use proptest::prelude::Rng;
+use proptest::test_runner::{RngAlgorithm, TestRng};
+
+use super::world::{World, by, center, contact_hold, of_contact, service_hold, session_hold};
+
+const SEEDS: u8 = 50;
+
+/// A node's view of the store: every call takes a while, and one in 40 fails, before or after it takes effect.
+#[derive(Clone)]
+struct Flaky {
+    source: Arc<dyn JournalSource>,
+    random: Arc<Mutex<TestRng>>,
+}
+
+impl Flaky {
+    fn below(&self, limit: u64) -> u64 {
+        self.random.lock().next_u64() % limit
+    }
+
+    fn pause(&self, limit: u64) -> Pending<()> {
+        self.source.runtime().sleep(Duration::from_millis(self.below(limit)))
+    }
+
+    fn call<T: Send + 'static, E: Send + 'static>(
+        &self,
+        error: E,
+        work: impl FnOnce(&dyn Rows) -> Pending<Result<T, E>> + Send + 'static,
+    ) -> Pending<Result<T, E>> {
+        let (this, fault) = (self.clone(), self.below(80));
+        Box::pin(async move {
+            this.pause(8).await;
+            if fault == 0 {
+                return Err(error);
+            }
+            let result = work(&*this.source.rows()).await;
+            this.pause(8).await;
+            if fault == 1 { Err(error) } else { result }
+        })
+    }
+}
+
+impl Rows for Flaky {
+    fn admits(&self) -> Option<Refused> {
+        None
+    }
+
+    fn write(&self, _: Batch) -> Pending<Result<(), WriteError>> {
+        unreachable!("the table changes only by compare-and-set")
+    }
+
+    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        // A pass reads the lists of many empty months.
+        if slice.table == Table::RecordIndex {
+            return self.source.rows().read(slice);
+        }
+        self.call(ReadError("lost".into()), |rows| rows.read(slice))
+    }
+
+    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.source.rows().check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+        self.source.rows().fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> Pending<Result<Swap, WriteError>> {
+        self.call(WriteError::Unknown("lost".into()), move |rows| {
+            rows.compare_and_set(table, key, expected, value)
+        })
+    }
+}
+
+impl JournalSource for Flaky {
+    fn rows(&self) -> Arc<dyn Rows> {
+        Arc::new(self.clone())
+    }
+
+    fn runtime(&self) -> Arc<dyn Runtime> {
+        self.source.runtime()
+    }
+
+    fn center(&self) -> Arc<Center> {
+        self.source.center()
+    }
+
+    fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {
+        self.source.center_version(version)
+    }
+
+    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+        self.source.agents()
+    }
+
+    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+        self.source.conversation(id)
+    }
+
+    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {
+        self.source.agent_day(agent, run)
+    }
+}
+
+/// Retries as a client does after a 503.
+async fn retry<T>(call: impl AsyncFn() -> Result<T, PrivacyError>) -> Result<T, PrivacyError> {
+    loop {
+        match call().await {
+            Err(PrivacyError::Unavailable(_)) => {}
+            other => return other,
+        }
+    }
+}
+
+/// How often a hold protected a conversation, and how often it came during its erasure.
+#[derive(Default)]
+struct Races {
+    won: usize,
+    lost: usize,
+}
+
+/// Places a hold at a random moment, and returns the conversations that it promises to protect.
+async fn race(
+    (world, flaky): (&World, &Flaky),
+    (hold, covered): (NewLegalHold, Vec<SessionId>),
+    races: &Mutex<Races>,
+) -> Vec<SessionId> {
+    let (privacy, mut protected) =
+        (Privacy::new(Arc::new(flaky.clone()), &world.router.secret()), Vec::new());
+    flaky.pause(400).await;
+    let key = format!("{hold:?}");
+    let Ok(placed) = retry(async || privacy.place_hold(by(&key), &hold).await).await else {
+        return protected;
+    };
+    for session in covered {
+        if placed.already_erasing.contains(&session.to_string()) {
+            races.lock().lost += 1;
+        } else if world.erased([session]).await == [false] {
+            races.lock().won += 1;
+            protected.push(session);
+        }
+    }
+    protected
+}
+
+async fn run(seed: u8, races: &Mutex<Races>) {
+    let world = World::new().await;
+    let random = Arc::new(Mutex::new(TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32])));
+    let flaky = Flaky { source: world.router.journals(), random };
+    let privacy = Privacy::new(Arc::new(flaky.clone()), &world.router.secret());
+    let requested = [world.chat("sales", "ada").await, world.open_chat("sales", "ada").await];
+    let expired = [world.chat("support", "bob").await, world.chat("support", "cy").await];
+    let (untouched, ada) = (world.chat("sales", "di").await, world.contact_of(requested[0]).await);
+    let holds = [
+        (session_hold(requested[1]), vec![requested[1]]),
+        (contact_hold(ada), requested.to_vec()),
+        (contact_hold(world.contact_of(expired[0]).await), vec![expired[0]]),
+        (service_hold("support"), expired.to_vec()),
+    ];
+    let new = NewErasure { confirmed_count: Some(2), ..of_contact(ada) };
+    let id = retry(async || privacy.request_erasure(by("key"), &new).await).await.unwrap().id;
+    world.configure(center("keep = '1s'", "retention_delay = '0s'")).await;
+    world.wait(2).await;
+
+    let failovers = async {
+        let mut evicted = Vec::new();
+        for _ in 0..6 {
+            let job = world.start_job_with(privacy.clone());
+            flaky.pause(700).await;
+            job.fence();
+            evicted.extend((flaky.below(3) == 0).then_some(job));
+        }
+        evicted
+    };
+    let racing =
+        holds.into_iter().filter(|_| flaky.below(2) == 0).map(|hold| race((&world, &flaky), hold, races));
+    let (_evicted, protected) = join(failovers, futures_util::future::join_all(racing)).await;
+    let _job = world.start_job();
+    world.run_pass().await;
+    world
+        .clock
+        .until("the request", async || world.erasure(&id).await.status != ErasureStatus::Running)
+        .await;
+    for session in protected.concat() {
+        assert_eq!(world.erased([session]).await, [false], "seed {seed}: a held conversation was erased");
+    }
+
+    for hold in world.privacy.holds().await.unwrap().holds {
+        world.privacy.release_hold(&hold.id).await.unwrap();
+    }
+    world.run_pass().await;
+    let erasure = world.reaches(&id, ErasureStatus::Complete).await;
+    world.wait(2).await;
+    assert_eq!((erasure.erased, world.statement(&id).await.conversations), (2, 2), "seed {seed}");
+    assert_eq!(world.privacy.erasures(None).await.unwrap().erasures.len(), 1, "seed {seed}");
+    assert!(world.ports.events.lock().contains(&JobEvent::Certified(Box::new(erasure))), "seed {seed}");
+    assert!(!["ada@", "secret of bob", "secret of cy"].iter().any(|text| world.stores(text)), "seed {seed}");
+    assert_eq!(world.erased([untouched]).await, [false], "seed {seed}");
+    let all = [requested, expired].concat().into_iter().map(JournalId::Session).collect();
+    assert_eq!(*world.ports.finalized.lock(), all, "seed {seed}");
+    world.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_hold_wins_or_says_that_it_lost_and_a_successor_finishes_the_rest() {
+    let races = Mutex::<Races>::default();
+    for seed in 0..SEEDS {
+        run(seed, &races).await;
+    }
+    let Races { won, lost } = races.into_inner();
+    assert!(won >= 5 && lost >= 5, "the holds won {won} and lost {lost} races");
+}

@@ -1,0 +1,74 @@
+//! Export, and replay on a restored copy of the store.
+
+use holdfast_privacy::api::ErasureStatus::{Complete, Partial};
+use holdfast_privacy::api::PrivacyRecord;
+use holdfast_privacy::export_file::{self, FileError};
+use holdfast_privacy::{Restore, Restored};
+
+use super::world::{World, of_contact, of_session, session_hold};
+
+async fn export(world: &World) -> String {
+    let page = world.privacy.export(None).await.unwrap();
+    assert_eq!(page.cursor, None);
+    export_file::write(&page.records).unwrap()
+}
+
+async fn restore(world: &World, records: &[PrivacyRecord], mode: Restore) -> Vec<Restored> {
+    let mut outcomes = Vec::new();
+    for record in records {
+        outcomes.push(world.privacy.restore(record, mode).await.unwrap());
+        assert!(world.privacy.contains(record).await.unwrap());
+    }
+    outcomes
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
+    let world = World::new().await;
+    let (erased, held) = (world.chat("support", "ada").await, world.chat("support", "ada").await);
+    let (other, contact) = (world.chat("support", "bob").await, world.contact_of(erased).await);
+    let backup = world.store.copy();
+    let newer = world.chat("support", "ada").await;
+    world.hold(session_hold(held)).await;
+    let (id, job) = (world.request(of_contact(contact)).await, world.start_job());
+    world.reaches(&id, Partial).await;
+    let (records, clock) = (export_file::read(&export(&world).await).unwrap(), world.clock.clone());
+    let original = world.privacy.certificate(&id).await.unwrap().certificate;
+    drop(job);
+    world.stop().await;
+
+    let world = World::on(clock, backup).await;
+    let _job = world.start_job();
+    assert!(world.has_contact(contact).await && !world.privacy.contains(&records[1]).await.unwrap());
+    assert_eq!(restore(&world, &records, Restore::Replay).await, [Restored::Added; 2]);
+    let replayed = world.reaches(&id, Partial).await;
+    assert_eq!(world.erased([erased, newer, held, other]).await, [true, true, false, false]);
+    assert!(!world.has_contact(contact).await);
+    assert_eq!(world.privacy.certificate(&id).await.unwrap().earlier, [original]);
+
+    assert_eq!(restore(&world, &records, Restore::Move).await, [Restored::Unchanged; 2]);
+    assert_eq!(restore(&world, &records, Restore::Replay).await, [Restored::Unchanged, Restored::Repeated]);
+    assert_eq!(world.reaches(&id, Partial).await, replayed);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_export_is_read_only_if_it_is_whole() {
+    let world = World::new().await;
+    let (session, held) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    world.hold(session_hold(held)).await;
+    let (id, _job) = (world.request(of_session(session)).await, world.start_job());
+    world.reaches(&id, Complete).await;
+    let text = export(&world).await;
+    let [header, hold, request] = text.lines().collect::<Vec<_>>()[..] else { panic!("{text}") };
+    let read = |lines: &[&str]| export_file::read(&lines.join("\r\n"));
+    assert_eq!(read(&[header, "", request, hold, ""]), Ok(export_file::read(&text).unwrap()));
+
+    assert_eq!(read(&[header, request]), Err(FileError::Count { what: "holds", expected: 1, found: 0 }));
+    assert_eq!(read(&[hold, request]), Err(FileError::NotAnExport));
+    assert_eq!(read(&[&header.replace("\"version\":1", "\"version\":2")]), Err(FileError::Version(2)));
+    let other_list = request.replace(&format!("[\"{session}\"]"), &format!("[\"{held}\"]"));
+    let with_contact = request.replace("\"contacts\":[]", &format!("\"contacts\":[\"{held}\"]"));
+    for damaged in [&request[..100], &other_list, &with_contact, "{}"] {
+        assert!(matches!(read(&[header, hold, damaged]), Err(FileError::Line { line: 3, .. })), "{damaged}");
+    }
+}

@@ -1,0 +1,209 @@
+//! When periods take effect, and what a pass erases.
+
+use std::sync::atomic::Ordering::SeqCst;
+
+use holdfast_core::agent::event::AgentAct;
+use holdfast_core::center::{Source, parse};
+use holdfast_core::runtime::Runtime;
+use holdfast_core::store::reading::Proof;
+use holdfast_core::types::{AgentId, JournalId, MessageId};
+use holdfast_privacy::{JobEvent, PrivacyError};
+
+use super::world::{DAY, HOUR, START, World, center, contact_hold, of_session, session_hold};
+
+const AT_ONCE: &str = "retention_delay = '0s'";
+
+/// The period in effect and the pending one of the only rule.
+async fn periods(world: &World) -> [Option<String>; 2] {
+    let rule = world.privacy.retention().await.unwrap().rules.pop();
+    rule.map(|rule| [rule.keep, rule.pending.map(|pending| pending.keep)]).unwrap_or_default()
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pass_erases_only_archived_conversations_of_the_service_that_ended_long_enough_ago() {
+    let world = World::new().await;
+    let _job = world.start_job();
+    let (old, held) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    let (open, sales) = (world.open_chat("support", "cy").await, world.chat("sales", "di").await);
+    let hold = world.hold(session_hold(held)).await.hold;
+    world.wait(70).await;
+    let all = [old, held, open, sales, world.chat("support", "ed").await];
+    assert_eq!((world.run_pass().await.conversations, world.erased(all).await), (0, [false; 5]));
+
+    world.configure(center("keep = '1m'", AT_ONCE)).await;
+    let pass = world.finished_pass().await;
+    assert_eq!((pass.conversations, pass.held, pass.failed), (1, 1, 0));
+    assert_eq!(world.erased(all).await, [true, false, false, false, false]);
+    assert_eq!(world.ports.events.lock()[1..], [JobEvent::PassFinished(pass)]);
+    assert_eq!((world.ports.purges.load(SeqCst), *world.ports.audit_cutoff.lock()), (1, None));
+
+    world.privacy.release_hold(&hold.id).await.unwrap();
+    world.run_pass().await;
+    assert_eq!(world.erased(all).await, [true, true, false, false, false]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_or_shorter_period_waits_and_a_longer_one_applies_at_once() {
+    let world = World::new().await;
+    let (session, _job) = (world.chat("support", "ada").await, world.start_job());
+    let step = async |support: &str, skipped: u64| {
+        world.configure(center(support, "")).await;
+        world.wait(2).await;
+        world.clock.skip(skipped);
+        world.run_pass().await;
+        periods(&world).await.map(Option::unwrap_or_default)
+    };
+    assert_eq!(step("keep = '1s'", 23 * HOUR).await, ["", "1s"]);
+    assert_eq!(step("keep = '30d'", 23 * HOUR).await, ["", "30d"]);
+    assert_eq!(step("keep = '30d'", HOUR).await, ["30d", ""]);
+    assert_eq!(step("keep = '1s'", 23 * HOUR).await, ["30d", "1s"]);
+    assert_eq!(step("keep = '60d'", 0).await, ["60d", ""]);
+    assert_eq!(step("", 0).await, ["", ""]);
+    assert_eq!(step("keep = '10d'", DAY).await, ["10d", ""]);
+    assert_eq!(step("keep = '1s'", 0).await, ["10d", "1s"]);
+
+    world.configure(center("", "").replace("[service.support]", "[service.renamed]")).await;
+    world.clock.skip(2 * DAY);
+    world.run_pass().await;
+    assert_eq!((periods(&world).await, world.erased([session]).await), ([Some("10d".into()), None], [false]));
+    world.clock.skip(5 * DAY);
+    assert_eq!(world.run_pass().await.conversations, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_clock_jump_pauses_retention_but_not_requests_until_the_date_is_confirmed() {
+    let world = World::new().await;
+    let sessions = [world.chat("support", "ada").await, world.chat("support", "bob").await];
+    world.configure(center("keep = '5d'", AT_ONCE)).await;
+    let _job = world.start_job();
+    world.finished_pass().await;
+    world.clock.skip(8 * DAY);
+    world.privacy.request_pass().await.unwrap();
+    world.request(of_session(sessions[1])).await;
+    world.wait(30).await;
+    assert!(world.privacy.retention().await.unwrap().paused);
+    assert_eq!(world.erased(sessions).await, [false, true]);
+
+    for wrong in ["2026-03-04", "2026-03-14", "12.03.2026", ""] {
+        assert!(
+            matches!(world.privacy.confirm_date(wrong).await, Err(PrivacyError::Invalid { .. })),
+            "{wrong}"
+        );
+    }
+    world.privacy.confirm_date("2026-03-12").await.unwrap();
+    assert_eq!(world.finished_pass().await.conversations, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_daily_pass_leaves_a_new_process_an_hour_to_replay_holds() {
+    let world = World::new().await;
+    let session = world.chat("support", "ada").await;
+    world.configure(center("keep = '1d'", AT_ONCE)).await;
+    let job = world.start_job();
+    world.finished_pass().await;
+    world.clock.skip(2 * DAY);
+    world.wait(60).await;
+    assert_eq!(world.erased([session]).await, [false]);
+
+    drop(job);
+    world.wait(3_600).await;
+    let _job = world.start_job();
+    world.clock.until("the daily pass", async || world.erased([session]).await == [true]).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_finished_month_is_skipped_until_an_import_or_a_release() {
+    let world = World::new().await;
+    let (expired, held) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    let hold = world.hold(session_hold(held)).await.hold;
+    world.clock.skip(60 * DAY);
+    world.configure(center("keep = '10d'", AT_ONCE)).await;
+    let _job = world.start_job();
+    assert_eq!((world.finished_pass().await.held, world.erased([expired, held]).await), (1, [true, false]));
+    assert_eq!(world.run_pass().await.held, 0);
+    world.privacy.note_import("support", START.plus(31 * DAY)).await.unwrap();
+    assert_eq!(world.run_pass().await.held, 0);
+    world.privacy.note_import("support", START).await.unwrap();
+    assert_eq!(world.run_pass().await.held, 1);
+
+    world.privacy.release_hold(&hold.id).await.unwrap();
+    assert_eq!(world.run_pass().await.conversations, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_contact_expires_only_without_conversations_and_holds() {
+    let world = World::new().await;
+    let mut contacts = Vec::new();
+    for (service, name) in [("support", "ada"), ("sales", "bob"), ("support", "cy")] {
+        contacts.push(world.contact_of(world.chat(service, name).await).await);
+    }
+    world.wait(70).await;
+    contacts.push(world.contact_of(world.chat("support", "di").await).await);
+    world.wait(2).await;
+    world.configure(center("keep = '1s'", AT_ONCE)).await;
+    let _job = world.start_job();
+    assert_eq!(world.finished_pass().await.contacts, 0);
+
+    world.hold(contact_hold(contacts[2])).await;
+    world.configure(center("keep = '1s'", &format!("{AT_ONCE}\ncontacts_keep = '1m'"))).await;
+    let pass = world.finished_pass().await;
+    assert_eq!((pass.contacts, pass.held, pass.failed), (1, 1, 0));
+    for (contact, is_kept) in contacts.into_iter().zip([false, true, true, true]) {
+        assert_eq!(world.has_contact(contact).await, is_kept);
+    }
+    assert!(!world.stores("ada@"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn agents_days_expire_except_the_newest_and_so_do_audit_entries() {
+    let (world, ann) = (World::new().await, AgentId("ann".into()));
+    let day = async |run| world.proof(JournalId::Agent(ann.clone(), run)).await;
+    let work = async |run: u32| {
+        let sign_in = AgentAct::SignIn { device: "d".into(), capacity: 1, queues: Vec::new() };
+        for (id, act) in [("in", sign_in), ("out", AgentAct::SignOut { device: "d".into() })] {
+            world.router.ask_agent(ann.clone(), MessageId(format!("{id}{run}")), act).await.unwrap();
+        }
+        world.clock.until("the end of the day", async || day(run).await.is_some()).await;
+    };
+    for run in 1..=3 {
+        work(run).await;
+    }
+    world.wait(2).await;
+    world.configure(center("", &format!("{AT_ONCE}\nagent_days_keep = '1s'\naudit_keep = '30d'"))).await;
+    let _job = world.start_job();
+    assert_eq!(world.finished_pass().await.agent_days, 2);
+    assert!(matches!((day(2).await, day(3).await), (Some(Proof::Erased(_)), Some(Proof::Record(_)))));
+    assert!(world.ports.finalized.lock().contains(&JournalId::Agent(ann.clone(), 1)));
+    let age = world.clock.now().since(world.ports.audit_cutoff.lock().unwrap());
+    assert!((30 * DAY..30 * DAY + 5_000).contains(&age));
+
+    work(4).await;
+    assert_eq!(world.run_pass().await.agent_days, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
+    let world = World::new().await;
+    for service in ["support", "support", "sales"] {
+        world.chat(service, "ada").await;
+    }
+    world.clock.skip(40 * DAY);
+    world.chat("support", "bob").await;
+    world.clock.skip(5 * DAY);
+    let estimate = async |keep: &str| {
+        let new = parse(&[Source { name: "center.toml", text: &center(keep, "") }]).unwrap();
+        let estimates = world.privacy.estimate(&world.router.center(), &new).await.unwrap();
+        estimates.iter().map(|estimate| estimate.conversations).collect::<Vec<_>>()
+    };
+    assert_eq!(estimate("keep = '1d'").await, [3]);
+    assert_eq!(estimate("keep = '30d'").await, [2]);
+    assert_eq!(estimate("keep = '3650d'").await, [0]);
+
+    world.configure(center("keep = '30d'", AT_ONCE)).await;
+    let _job = world.start_job();
+    world.finished_pass().await;
+    assert_eq!(estimate("keep = '1d'").await, [1]);
+    for keep in ["", "keep = '30d'", "keep = '31d'"] {
+        assert!(estimate(keep).await.is_empty(), "{keep}");
+    }
+}

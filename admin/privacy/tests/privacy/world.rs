@@ -1,0 +1,335 @@
+//! A node with real shards, and a job whose ports a test can observe and break.
+
+use std::collections::BTreeSet;
+use std::future::ready;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::time::Duration;
+
+use futures_util::FutureExt;
+use futures_util::future::{AbortHandle, abortable};
+use holdfast_core::contact::{Change, ChangeRequest};
+use holdfast_core::runtime::Runtime;
+use holdfast_core::session::event::{Actor, SessionInit};
+use holdfast_core::session::input::{Act, ActRequest};
+use holdfast_core::shard::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
+use holdfast_core::shard::api::background::{Lease, MaintenanceJob};
+use holdfast_core::shard::api::{Principal, StaffRouter, Wait};
+use holdfast_core::shard::{Shards, start};
+use holdfast_core::store::reading::{self, Proof};
+use holdfast_core::store::rows::Table;
+use holdfast_core::types::{ContactId, JournalId, MessageId, PartyId, SessionId, Time};
+use holdfast_privacy::api::{Erasure, ErasureStatus, NewErasure, NewLegalHold, PlacedHold, RetentionPass};
+use holdfast_privacy::certificate::{self, Statement};
+use holdfast_privacy::{JobEvent, JobPorts, Privacy, PrivacyJob, Requester};
+use parking_lot::Mutex;
+
+use super::store::{Clock, Memory};
+
+/// 2026-03-04 at 12:00 UTC.
+pub const START: Time = Time(1_772_625_600_000);
+pub const HOUR: u64 = 3_600_000;
+pub const DAY: u64 = 24 * HOUR;
+
+/// A configuration with further keys for the service `support` and for `[privacy]`.
+pub fn center(support: &str, privacy: &str) -> String {
+    let hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA";
+    let service = "unit = 'demo'\nqueue = 'support'\ntimers = { absent_after = '1d', leave_after = '2d' }";
+    format!(
+        "[unit.demo]\ntitle = 'Demo'\n[queue.support]\nunit = 'demo'\n\
+         [agent.ann]\nnick = 'Ann'\nunits = ['demo']\nroles = ['agent']\npassword_hash = '{hash}'\n\
+         [privacy]\n{privacy}\n[service.sales]\n{service}\n[service.support]\n{service}\n{support}\n"
+    )
+}
+
+/// The statistics, the audit log, the file store and the search index.
+#[derive(Default)]
+pub struct Ports {
+    /// Journals whose statistics cannot be stored.
+    pub stuck: Mutex<BTreeSet<JournalId>>,
+    pub finalized: Mutex<BTreeSet<JournalId>>,
+    pub events: Mutex<Vec<JobEvent>>,
+    pub audit_cutoff: Mutex<Option<Time>>,
+    pub purges: AtomicUsize,
+}
+
+impl JobPorts for Ports {
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
+        let done = &BTreeSet::from_iter(journals) - &self.stuck.lock();
+        self.finalized.lock().extend(done.clone());
+        Box::pin(ready(done))
+    }
+
+    fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {
+        self.events.lock().push(event);
+        Box::pin(ready(Ok(())))
+    }
+
+    fn expire_audit(&self, before: Time) -> Wait<Result<(), String>> {
+        *self.audit_cutoff.lock() = Some(before);
+        Box::pin(ready(Ok(())))
+    }
+}
+
+impl FileDeleter for Ports {
+    fn delete(&self, _: SessionId, _: u128) -> Wait<bool> {
+        Box::pin(ready(true))
+    }
+}
+
+impl IndexPurger for Ports {
+    fn purge(&self) -> Wait<()> {
+        self.purges.fetch_add(1, SeqCst);
+        Box::pin(ready(()))
+    }
+}
+
+#[derive(Default)]
+struct TestLease {
+    is_fenced: AtomicBool,
+}
+
+impl Lease for TestLease {
+    fn stamp(&self) -> Wait<i64> {
+        unreachable!("the job writes only by compare-and-set")
+    }
+
+    fn confirm(&self) -> Wait<()> {
+        if self.is_fenced.load(SeqCst) { Box::pin(std::future::pending()) } else { Box::pin(ready(())) }
+    }
+}
+
+/// A running job, which ends when this is dropped.
+pub struct Running(Arc<TestLease>, AbortHandle);
+
+impl Running {
+    /// The job goes on as on an evicted node.
+    pub fn fence(&self) {
+        self.0.is_fenced.store(true, SeqCst);
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        self.1.abort();
+    }
+}
+
+pub struct World {
+    pub clock: Arc<Clock>,
+    pub store: Arc<Memory>,
+    pub router: Arc<dyn StaffRouter>,
+    pub privacy: Privacy,
+    pub ports: Arc<Ports>,
+    shards: Shards,
+}
+
+impl World {
+    pub async fn new() -> Self {
+        Self::on(Clock::starting(START), Arc::default()).await
+    }
+
+    pub async fn on(clock: Arc<Clock>, store: Arc<Memory>) -> Self {
+        let (shards, ports) =
+            (start(clock.clone(), store.clone(), 1).await.unwrap(), Arc::<Ports>::default());
+        let router: Arc<dyn StaffRouter> = shards.router.clone();
+        router.support_erasure(ErasurePorts {
+            node: "one".into(),
+            files: ports.clone(),
+            index: ports.clone(),
+        });
+        if router.center().version == 0 {
+            router.apply_center(0, center("", "")).await.unwrap();
+        }
+        let is_linked =
+            async || router.contacts().backfill().await.unwrap().is_some_and(|row| row.is_finished);
+        clock.until("the contact backfill", is_linked).await;
+        let privacy = Privacy::new(router.journals(), &router.secret());
+        Self { clock, store, router, privacy, ports, shards }
+    }
+
+    pub async fn stop(self) {
+        self.shards.stop(Duration::from_secs(5)).await;
+    }
+
+    pub fn start_job(&self) -> Running {
+        self.start_job_with(self.privacy.clone())
+    }
+
+    pub fn start_job_with(&self, privacy: Privacy) -> Running {
+        let (job, lease) =
+            (PrivacyJob::new(privacy, self.router.eraser(), self.ports.clone()), Arc::<TestLease>::default());
+        let (task, abort) = abortable(job.run(lease.clone()));
+        self.clock.spawn(Box::pin(task.map(drop)));
+        Running(lease, abort)
+    }
+
+    pub async fn configure(&self, text: String) {
+        self.router.apply_center(self.router.center().version, text).await.unwrap();
+    }
+
+    /// Lets simulated seconds pass.
+    pub async fn wait(&self, seconds: u64) {
+        self.clock.sleep(Duration::from_secs(seconds)).await;
+    }
+
+    fn unique(&self) -> String {
+        self.clock.random().to_string()
+    }
+
+    async fn act(&self, session: SessionId, act: Act) {
+        let by = Actor::Party(PartyId(1));
+        let who = Principal { by: by.clone(), roles: Vec::new(), units: vec!["demo".into()] };
+        self.router
+            .ask(who, session, ActRequest { by, id: MessageId(self.unique()), after: None, act })
+            .await
+            .unwrap();
+    }
+
+    /// An open conversation of `NAME@example.com`, linked to its contact.
+    pub async fn open_chat(&self, service: &str, name: &str) -> SessionId {
+        let session = SessionId(self.clock.random().to_be_bytes());
+        self.create(session, service, name).await;
+        session
+    }
+
+    pub async fn create(&self, session: SessionId, service: &str, name: &str) {
+        let birth = SessionInit {
+            service: service.into(),
+            unit: "demo".into(),
+            config: self.router.center().version,
+            contact: [("email".to_owned(), format!("{name}@example.com"))].into(),
+            identity: None,
+            creator: Actor::Party(PartyId(1)),
+            data: Default::default(),
+            reopened: None,
+            channel: None,
+        };
+        let text = Some(format!("secret of {name}"));
+        self.act(session, Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text }).await;
+        let is_linked = async || self.router.contacts().head_and_link(session).await.unwrap();
+        self.clock.until("the link", async || matches!(is_linked().await, (Some(_), Some(_)))).await;
+    }
+
+    /// An archived conversation.
+    pub async fn chat(&self, service: &str, name: &str) -> SessionId {
+        let session = self.open_chat(service, name).await;
+        self.act(session, Act::Close).await;
+        self.clock
+            .until("the record", async || self.proof(JournalId::Session(session)).await.is_some())
+            .await;
+        session
+    }
+
+    pub async fn proof(&self, journal: JournalId) -> Option<Proof> {
+        reading::proof(&*self.store, &journal).await.unwrap()
+    }
+
+    /// Whether each conversation has a marker.
+    pub async fn erased<const N: usize>(&self, sessions: [SessionId; N]) -> [bool; N] {
+        let mut erased = [false; N];
+        for (is_erased, session) in erased.iter_mut().zip(sessions) {
+            *is_erased = matches!(self.proof(JournalId::Session(session)).await, Some(Proof::Erased(_)));
+        }
+        erased
+    }
+
+    /// Whether any row contains the text.
+    pub fn stores(&self, text: &str) -> bool {
+        let contains = |bytes: &[u8]| bytes.windows(text.len()).any(|window| window == text.as_bytes());
+        let mut rows = Table::ALL.into_iter().flat_map(|table| self.store.table(table));
+        rows.any(|((partition, _), (_, value))| contains(&partition) || contains(&value))
+    }
+
+    pub async fn contact_of(&self, session: SessionId) -> ContactId {
+        self.router.contacts().contact_of(session).await.unwrap().unwrap().contact
+    }
+
+    pub async fn has_contact(&self, contact: ContactId) -> bool {
+        self.router.contacts().stored_contact(contact).await.unwrap().is_some()
+    }
+
+    pub async fn change_contact(&self, change: Change) {
+        let request = ChangeRequest { author: "agent:ann".into(), id: MessageId(self.unique()), change };
+        self.router.change_contact(request).await.unwrap();
+    }
+
+    pub async fn merge(&self, contact: ContactId, from: ContactId) {
+        self.change_contact(Change::Merge { contact, from, values: Default::default() }).await;
+    }
+
+    pub async fn hold(&self, hold: NewLegalHold) -> PlacedHold {
+        self.privacy.place_hold(by(&self.unique()), &hold).await.unwrap()
+    }
+
+    /// Confirms the preview's count, and returns the request's id.
+    pub async fn request(&self, new: NewErasure) -> String {
+        let confirmed_count = Some(self.privacy.preview(&new).await.unwrap().count);
+        self.privacy
+            .request_erasure(by(&self.unique()), &NewErasure { confirmed_count, ..new })
+            .await
+            .unwrap()
+            .id
+    }
+
+    pub async fn erasure(&self, id: &str) -> Erasure {
+        self.privacy.erasure(id).await.unwrap()
+    }
+
+    pub async fn reaches(&self, id: &str, status: ErasureStatus) -> Erasure {
+        let deadline = self.clock.now().plus(300_000);
+        loop {
+            let erasure = self.erasure(id).await;
+            if erasure.status == status {
+                return erasure;
+            }
+            assert!(self.clock.now() < deadline, "timed out waiting for {status:?}: {erasure:?}");
+            self.clock.sleep(Duration::from_millis(250)).await;
+        }
+    }
+
+    /// The verified statement of the latest certificate.
+    pub async fn statement(&self, id: &str) -> Statement {
+        let signed = self.privacy.certificate(id).await.unwrap().certificate;
+        certificate::verify(&signed, &self.privacy.public_key().pem).unwrap()
+    }
+
+    /// Waits until no pass is requested, and returns the last one.
+    pub async fn finished_pass(&self) -> RetentionPass {
+        self.clock.until("the pass", async || !self.privacy.retention().await.unwrap().pass_requested).await;
+        self.privacy.retention().await.unwrap().pass.unwrap()
+    }
+
+    pub async fn run_pass(&self) -> RetentionPass {
+        self.privacy.request_pass().await.unwrap();
+        self.finished_pass().await
+    }
+}
+
+pub const fn by(key: &str) -> Requester<'_> {
+    Requester { name: "agent:sue", key }
+}
+
+pub fn session_hold(session: SessionId) -> NewLegalHold {
+    NewLegalHold { session: Some(session.to_string()), reference: "LIT-1".into(), ..Default::default() }
+}
+
+pub fn contact_hold(contact: ContactId) -> NewLegalHold {
+    NewLegalHold { contact_id: Some(contact.to_string()), reference: "LIT-2".into(), ..Default::default() }
+}
+
+pub fn service_hold(service: &str) -> NewLegalHold {
+    NewLegalHold { service: Some(service.into()), reference: "LIT-3".into(), ..Default::default() }
+}
+
+pub fn of_session(session: SessionId) -> NewErasure {
+    NewErasure { session: Some(session.to_string()), reference: Some("DSR-1".into()), ..Default::default() }
+}
+
+pub fn of_contact(contact: ContactId) -> NewErasure {
+    NewErasure {
+        contact_id: Some(contact.to_string()),
+        reference: Some("DSR-2".into()),
+        ..Default::default()
+    }
+}

@@ -1,0 +1,60 @@
+//! Erasure changes no figure.
+
+use std::collections::BTreeSet;
+
+use holdfast_core::store::erasure::Marker;
+use holdfast_core::store::journal::keys;
+use holdfast_core::store::rows::Table;
+use holdfast_core::types::JournalId;
+use holdfast_statistics::stored::read_summary;
+
+use super::world::{History, View, days};
+
+#[tokio::test(start_paused = true)]
+async fn journals_that_the_task_has_not_reached_are_counted_before_they_are_erased() {
+    let history = History::generate().await;
+    let (expected, world) = (history.world(), history.world());
+    let _reference = expected.start(1);
+    expected.catch_up().await;
+
+    // Without their list rows, the backfill finds no conversations.
+    for key in world.store.table(Table::RecordIndex).keys() {
+        world.store.damage(Table::RecordIndex, key, None);
+    }
+    let task = world.start(1);
+    world.catch_up().await;
+    assert!(world.figures() != expected.figures());
+    let (journals, unreachable) = (world.journals(), world.sessions()[0]);
+    world.views.lock().insert(unreachable, View::Unreachable);
+    let finalize = async || task.finalizer.clone().finalize(journals.iter().cloned().collect()).await;
+    assert_eq!(&journals - &finalize().await, [JournalId::Session(unreachable)].into());
+    world.views.lock().insert(unreachable, View::Half);
+    assert_eq!(&journals - &finalize().await, [JournalId::Session(unreachable)].into());
+    world.views.lock().clear();
+    assert_eq!(finalize().await, journals);
+    assert!(world.figures() == expected.figures());
+
+    world.views.lock().extend(world.sessions().into_iter().map(|session| (session, View::Erased)));
+    assert_eq!(finalize().await, journals);
+    world.rebuild(days()).await;
+    assert!(world.figures() == expected.figures());
+    assert_eq!(world.check(days()).await, BTreeSet::new());
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_backfill_finds_an_agents_days_after_erased_ones() {
+    let history = History::generate().await;
+    let world = history.world();
+    let is_second = |id: &JournalId| matches!(id, JournalId::Agent(_, 2));
+    let second = world.journals().into_iter().find(is_second).expect("an agent with two days");
+    let JournalId::Agent(agent, _) = second.clone() else { unreachable!() };
+    let first = JournalId::Agent(agent, 1);
+    let partition = keys::journal(&first);
+    for key in world.store.table(Table::Records).keys().filter(|(own, _)| *own == partition) {
+        world.store.damage(Table::Records, key, None);
+    }
+    world.store.apply(Marker::default().put(&first));
+    let _task = world.start(1);
+    world.catch_up().await;
+    assert!(read_summary(&*world.store, &second).await.unwrap().is_some());
+}

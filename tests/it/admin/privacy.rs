@@ -1,0 +1,292 @@
+//! Legal holds, erasure requests, certificates, replay and retention, through the API and the command line.
+
+use std::process::Command;
+
+use jiff::Timestamp;
+use jsonwebtoken::{Algorithm, DecodingKey, Validation};
+use serde_json::{Value, json};
+
+use super::support::{account, admin, audit_entries, start};
+use crate::reports::support::{around_now, column, get, report, wait_for_total};
+use crate::support::http::Answer;
+use crate::support::node::{KEY, Plan};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Desk, Node};
+
+fn key(node: &Node) -> Agent {
+    Agent::with_token(node, KEY)
+}
+
+async fn post(node: &Node, path: &str, body: Value) -> Answer {
+    admin(node, "POST", &format!("/v1/admin/{path}")).json(&body).send().await
+}
+
+/// An open conversation in which `name` has written, and its contact.
+async fn open_chat(node: &Node, service: &str, name: &str) -> (Customer, String) {
+    let body =
+        json!({"service": service, "nick": "Cleo", "contact": {"email": format!("{name}@example.com")}});
+    let customer = Customer::create_with(node, &body).await;
+    customer.send("m1", &format!("I am {name}")).await.good();
+    let contact = until("the contact", || async {
+        let session = get(&key(node), &format!("/v1/sessions/{}", customer.session)).await;
+        session["head"]["contact_id"].as_str().filter(|id| *id != customer.session).map(str::to_owned)
+    });
+    let contact = contact.await;
+    (customer, contact)
+}
+
+/// A stopped conversation and its contact.
+async fn chat(node: &Node, service: &str, name: &str) -> (String, String) {
+    let (customer, contact) = open_chat(node, service, name).await;
+    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    let path = format!("/v1/sessions/{}", customer.session);
+    until("the stop", || async { (get(&key(node), &path).await["state"] == "stopped").then_some(()) }).await;
+    (customer.session, contact)
+}
+
+/// The HTTP status of reading each conversation.
+async fn statuses(node: &Node, sessions: &[&String]) -> Vec<u16> {
+    let mut statuses = Vec::new();
+    for session in sessions {
+        statuses.push(admin(node, "GET", &format!("/v1/sessions/{session}/events")).send().await.status);
+    }
+    statuses
+}
+
+/// Requests an erasure with the preview's count, and returns the request's path.
+async fn erase(node: &Node, mut body: Value) -> String {
+    let preview = until("the contact backfill", || async {
+        let preview = post(node, "erasures?dry_run=true", body.clone()).await;
+        (preview.status != 409).then(|| preview.good())
+    });
+    let count = preview.await["count"].clone();
+    (body["confirmed_count"], body["reference"]) = (count, json!("DSR-1"));
+    let accepted = post(node, "erasures", body).await;
+    assert_eq!(accepted.status, 202, "{}", accepted.json());
+    format!("/v1/admin/erasures/{}", accepted.json()["id"].as_str().expect("an id"))
+}
+
+async fn reaches(node: &Node, request: &str, status: &str) -> Value {
+    until(status, || async { Some(get(&key(node), request).await).filter(|found| found["status"] == status) })
+        .await
+}
+
+async fn matches(node: &Node, word: &str) -> Value {
+    admin(node, "GET", &format!("/v1/records?q={word}")).send().await.json()["total"].take()
+}
+
+/// The exit code and the output of a command.
+async fn run(node: &Node, line: &str) -> (Option<i32>, String) {
+    let output = node.command_line(&line.split(' ').collect::<Vec<_>>()).await;
+    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+#[tokio::test]
+async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
+    let node = start(&format!("[unit.other]\ntitle = \"Other\"\n{}", account("ada", "admin", "other"))).await;
+    let (first, contact) = chat(&node, "support", "quokka").await;
+    let (held, _) = chat(&node, "sales", "quokka").await;
+    let (other, _) = chat(&node, "support", "wombat").await;
+    until("the index", || async { (matches(&node, "quokka").await == 2).then_some(()) }).await;
+    let (open, _) = open_chat(&node, "support", "quokka").await;
+
+    let elsewhere = Agent::sign_in(&node, "ada").await;
+    let hold = json!({"session": held, "reference": "LIT-1"});
+    let hold = elsewhere.ask("POST", "/v1/admin/holds").json(&hold).send().await.good();
+    assert_eq!((&hold["hold"]["placed_by"], &hold["already_erasing"]), (&json!("agent:ada"), &json!([])));
+    let request = erase(&node, json!({"contact_id": contact})).await;
+    let partial = reaches(&node, &request, "partial").await;
+    assert_eq!((&partial["erased"], &partial["held"]), (&json!(2), &json!(1)));
+    assert_eq!(statuses(&node, &[&first, &open.session, &held, &other]).await, [410, 410, 200, 200]);
+    assert_eq!(open.send("m2", "still there?").await.code(), "session_erased");
+    assert_eq!(admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.code(), "no_contact");
+    assert_eq!(matches(&node, "quokka").await, 1);
+
+    // The open conversation was erased before the change feed could report its end.
+    wait_for_total(&key(&node), "", "closed", 4).await;
+    let totals = report(&key(&node), "").await["total"].take();
+    let release = format!("/v1/admin/holds/{}", hold["hold"]["id"].as_str().expect("an id"));
+    assert_eq!(admin(&node, "DELETE", &release).send().await.status, 204);
+    assert_eq!(reaches(&node, &request, "complete").await["certificates"], 2);
+    reaches(&node, &erase(&node, json!({"session": other})).await, "complete").await;
+    assert_eq!(statuses(&node, &[&held, &other]).await, [410, 410]);
+    assert_eq!(matches(&node, "quokka").await, 0);
+    let period = around_now().replace("from=", "--from ").replace("&to=", " --to ");
+    assert_eq!(run(&node, &format!("statistics rebuild {period}")).await.0, Some(0));
+    assert_eq!(report(&key(&node), "").await["total"], totals);
+
+    let entries = json!(audit_entries(&node, &format!("object={contact}&action=erasure_certify")).await);
+    assert_eq!(column(&entries, "/actor"), json!(["system", "system"]));
+    let entries = json!(audit_entries(&node, &format!("object={held}&action=hold_release")).await);
+    assert_eq!(column(&entries, "/outcome"), json!(["done", "requested"]));
+    let metrics = node.admin("GET", "/metrics").raw().await.2;
+    assert!(
+        String::from_utf8_lossy(&metrics)
+            .contains(r#"holdfast_erased_total{kind="conversation",why="request"} 4"#)
+    );
+    certificates_verify_unless_altered(&node, &request).await;
+    bad_requests_are_explained(&node, &first).await;
+}
+
+async fn certificates_verify_unless_altered(node: &Node, request: &str) {
+    let response = get(&key(node), &format!("{request}/certificate")).await;
+    let (jws, earlier) =
+        (response["certificate"].as_str().unwrap(), response["earlier"][0].as_str().unwrap());
+    let public_key = get(&key(node), "/v1/admin/erasure-key").await;
+    let mut validation = Validation::new(Algorithm::EdDSA);
+    validation.required_spec_claims.clear();
+    let jwk = DecodingKey::from_jwk(&serde_json::from_value(public_key.clone()).unwrap()).unwrap();
+    let statement = jsonwebtoken::decode::<Value>(jws, &jwk, &validation).unwrap().claims;
+    assert_eq!((&statement["conversations"], &statement["search_pending"]), (&json!(3), &json!([])));
+
+    // The earlier statement under the later signature.
+    let altered = format!("{}.{}", earlier.rsplit_once('.').unwrap().0, jws.rsplit_once('.').unwrap().1);
+    for (name, text) in
+        [("good.jws", jws), ("altered.jws", &altered), ("key.pem", public_key["pem"].as_str().unwrap())]
+    {
+        std::fs::write(node.scratch().join(name), text).unwrap();
+    }
+    for (arguments, code, expected) in [
+        ("good.jws --public-key key.pem", 0, "\"status\": \"complete\""),
+        ("altered.jws --public-key key.pem", 1, "the signature is invalid"),
+        ("good.jws --public-key good.jws", 2, "expected an Ed25519 public key"),
+        ("missing.jws --public-key key.pem", 2, "cannot read missing.jws"),
+    ] {
+        let (status, output) = run(node, &format!("erasure verify {arguments}")).await;
+        assert!(status == Some(code) && output.contains(expected), "{arguments}: {status:?} {output}");
+    }
+}
+
+async fn bad_requests_are_explained(node: &Node, erased: &str) {
+    let (session, _) = chat(node, "support", "numbat").await;
+    let confirmed = json!({"session": session, "reference": "DSR-2", "confirmed_count": 1});
+    assert_eq!(post(node, "erasures?dry_run", confirmed.clone()).await.status, 200);
+    for (path, body, code) in [
+        ("erasures?dryrun=true", confirmed.clone(), "malformed_query"),
+        ("erasures?dry_run=maybe", confirmed, "malformed_query"),
+        ("erasures", json!({"session": session, "reference": "DSR-2"}), "malformed_field"),
+        (
+            "erasures",
+            json!({"session": session, "reference": "DSR-2", "confirmed_count": 2}),
+            "erasure_changed",
+        ),
+        ("erasures?dry_run=true", json!({"session": erased}), "session_erased"),
+        ("erasures?dry_run=true", json!({"contact_id": "numbat@example.com"}), "malformed_field"),
+        ("holds", json!({"service": "suport", "reference": "LIT-2"}), "no_service"),
+        ("holds", json!({"contact_id": "numbat@example.com", "reference": "LIT-2"}), "malformed_field"),
+        ("retention/confirm-date", json!({"date": "2001-01-01"}), "malformed_field"),
+    ] {
+        assert_eq!(post(node, path, body.clone()).await.code(), code, "{path} {body}");
+    }
+    assert_eq!(admin(node, "GET", "/v1/admin/erasures/1").send().await.code(), "no_erasure");
+    assert_eq!(admin(node, "DELETE", "/v1/admin/holds/1").send().await.code(), "no_hold");
+    assert_eq!(get(&key(node), "/v1/admin/erasures").await["erasures"].as_array().unwrap().len(), 2);
+    assert!(!json!(audit_entries(node, "").await).to_string().contains("numbat"));
+}
+
+#[tokio::test]
+async fn a_replay_erases_what_a_restored_backup_brought_back() {
+    let mut node = start("").await;
+    let (erased, contact) = chat(&node, "support", "quokka").await;
+    let (held, _) = chat(&node, "support", "quokka").await;
+    let backup = node.scratch().join("backup");
+    node.stop().await;
+    assert!(Command::new("cp").arg("-a").arg(node.data()).arg(&backup).status().unwrap().success());
+    node.start_again().await;
+    let hold = post(&node, "holds", json!({"session": held, "reference": "LIT-1"})).await.good();
+    let request = erase(&node, json!({"contact_id": contact})).await;
+    reaches(&node, &request, "partial").await;
+    assert_eq!(run(&node, "erasure export saved.jsonl").await.0, Some(0));
+
+    node.stop().await;
+    std::fs::remove_dir_all(node.data()).unwrap();
+    std::fs::rename(backup, node.data()).unwrap();
+    node.start_again().await;
+    let saved = std::fs::read_to_string(node.scratch().join("saved.jsonl")).unwrap();
+    std::fs::write(node.scratch().join("cut.jsonl"), &saved[..saved.len() - 50]).unwrap();
+    let (status, output) = run(&node, "erasure replay cut.jsonl").await;
+    assert!(
+        status == Some(2) && output.contains("line 3") && output.contains("nothing was replayed"),
+        "{output}"
+    );
+    assert_eq!(statuses(&node, &[&erased, &held]).await, [200, 200]);
+
+    for expected in ["1 restored, 0 already present", "0 restored, 1 already present"] {
+        let (status, output) = run(&node, "erasure replay saved.jsonl").await;
+        assert!(status == Some(0) && output.contains(expected) && output.contains("1 partial"), "{output}");
+        assert_eq!(statuses(&node, &[&erased, &held]).await, [410, 200]);
+        assert_eq!(admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.status, 404);
+        assert_eq!(get(&key(&node), "/v1/admin/holds").await["holds"], json!([hold["hold"]]));
+        assert_eq!(get(&key(&node), &request).await["certificates"], 2);
+    }
+}
+
+/// Gives the service `support` a period of one second.
+async fn shorten_retention(node: &Node, privacy: &str) {
+    let text =
+        crate::support::node::center().replace("[service.support]\n", "[service.support]\nkeep = \"1s\"\n");
+    std::fs::write(node.scratch().join("short.toml"), format!("{text}\n[privacy]\n{privacy}")).unwrap();
+    let (status, output) = run(node, "apply short.toml").await;
+    assert_eq!(status, Some(0), "{output}");
+}
+
+async fn run_pass(node: &Node) -> Value {
+    assert_eq!(admin(node, "POST", "/v1/admin/retention/passes").send().await.status, 202);
+    until("the pass", || async {
+        Some(get(&key(node), "/v1/admin/retention").await).filter(|status| status["pass_requested"] == false)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn retention_erases_expired_conversations_and_contacts_after_the_delay() {
+    let node = start("").await;
+    let (expired, contact) = chat(&node, "support", "quokka").await;
+    let (held, held_contact) = chat(&node, "support", "wombat").await;
+    let ((sales, _), (open, _)) =
+        (chat(&node, "sales", "numbat").await, open_chat(&node, "support", "bilby").await);
+    let all = [&expired, &held, &sales, &open.session];
+    post(&node, "holds", json!({"contact_id": held_contact, "reference": "LIT-1"})).await.good();
+    shorten_retention(&node, "").await;
+    let rule = run_pass(&node).await["rules"][0].take();
+    assert_eq!(
+        (&rule["service"], &rule["keep"], &rule["pending"]["keep"]),
+        (&json!("support"), &Value::Null, &json!("1s"))
+    );
+    assert_eq!(statuses(&node, &all).await, [200; 4]);
+
+    shorten_retention(&node, "retention_delay = \"0s\"\ncontacts_keep = \"1s\"").await;
+    until("the contact to expire", || async {
+        run_pass(&node).await;
+        (admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.status == 404).then_some(())
+    })
+    .await;
+    assert_eq!(statuses(&node, &all).await, [410, 200, 200, 200]);
+    wait_for_total(&key(&node), "", "closed", 3).await;
+    assert_eq!(matches(&node, "quokka").await, 0);
+    let passes = json!(audit_entries(&node, "action=retention_pass").await).to_string();
+    assert!(passes.contains("1 conversations, "), "{passes}");
+}
+
+#[tokio::test]
+async fn the_commands_of_the_guides_work() {
+    let node = start("").await;
+    let (session, contact) = chat(&node, "support", "quokka").await;
+    let desk =
+        Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY).set("CONTACT", &contact);
+    let guides = concat!(
+        include_str!("../../../docs/administration/erasure.md"),
+        include_str!("../../../docs/administration/retention.md")
+    );
+    desk.follows(guides, &[("2027-01-31", &Timestamp::now().to_string()[..10])]).await;
+    assert_eq!(statuses(&node, &[&session]).await, [410]);
+}
+
+#[tokio::test]
+async fn holds_and_erasure_need_level_3() {
+    let node = Plan::new().at_level_2().start().await;
+    let hold = json!({"service": "support", "reference": "LIT-1"});
+    for (path, body) in [("holds", hold), ("erasures", json!({})), ("retention/passes", json!({}))] {
+        assert_eq!(post(&node, path, body).await.code(), "level_too_low", "{path}");
+    }
+}
