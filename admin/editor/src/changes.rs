@@ -85,6 +85,7 @@ pub(crate) fn deltas<'a>(old: &'a Value, new: &'a Value) -> Vec<Delta<'a>> {
 }
 
 impl<'a> Delta<'a> {
+    /// The full path, from the section on.
     pub fn path(&self) -> Vec<String> {
         [entry_path(self.section, self.name), self.key.clone()].concat()
     }
@@ -148,7 +149,7 @@ impl<'a> Delta<'a> {
             (_, None) => ChangeKind::Removed,
             (Some(_), Some(_)) => ChangeKind::Changed,
         };
-        let secret = matches!(node, Node::Secret) || from == to;
+        let secret = matches!(node, Node::Secret) || from == to && self.from != self.to;
         let key = (!self.key.is_empty()).then(|| write_key(&self.key));
         let entry = format!("{} {}", self.section, self.name);
         let subject = match &key {

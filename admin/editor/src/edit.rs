@@ -150,6 +150,7 @@ pub(crate) struct Edited {
 }
 
 impl<'a> Draft<'a> {
+    /// Starts with the values of `base`.
     pub fn new(base: &'a Snapshot) -> Self {
         Self { base, values: base.outline.values.clone(), flows: BTreeMap::new() }
     }
@@ -253,6 +254,7 @@ impl<'a> Draft<'a> {
         Ok((splice(&text, comments.collect()), steps))
     }
 
+    /// Writes the values that differ into the text of the base version.
     pub fn write(self) -> Edited {
         let (mut document, mut old) = (Document::parse(self.base.text()), self.base.outline.values.clone());
         let mut inserted = Vec::new();

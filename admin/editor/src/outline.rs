@@ -12,6 +12,7 @@ use crate::redact::{Scrubber, is_literal_secret, placeholder, redact_comments, s
 use crate::schema::Node;
 use crate::values::{of_table, write};
 
+/// A parsed text, with its secrets.
 pub struct Outline {
     /// With line feeds as line endings.
     pub text: String,

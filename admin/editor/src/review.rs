@@ -10,13 +10,14 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::{Caller, RegainedAccess, regained};
-use crate::changes::{Change, Changes, deltas};
+use crate::changes::{Change, Changes, Delta, deltas};
 use crate::diff::Diff;
 use crate::edit::{Draft, Edit, Edited, Finding};
 use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
 use crate::restore::{Overwrite, roll_back};
 use crate::snapshot::{Snapshot, read};
+use crate::values;
 
 /// What an admin wants to change.
 #[derive(Clone)]
@@ -186,7 +187,16 @@ impl Proposal {
                     .flatten()
                     .any(|edit| edit.collides_with(delta))
             });
+            found.extend(edits.iter().filter_map(|edit| changed_comments(edit, base, current)));
         }
         Changes::of(found, &[&base.outline, &current.outline]).changes
     }
+}
+
+/// A flow that an edit replaces, if only its comments or its layout changed in the meantime.
+fn changed_comments<'a>(edit: &'a Edit, base: &'a Snapshot, current: &'a Snapshot) -> Option<Delta<'a>> {
+    let path = edit.toml.as_ref().map(|_| edit.path())?;
+    let [from, to] = [base, current].map(|version| values::get(&version.outline.values, &path));
+    let is_changed = from == to && base.entry_text(&path) != current.entry_text(&path);
+    is_changed.then(|| Delta { section: "flow", name: &edit.name, key: Vec::new(), from, to })
 }

@@ -103,10 +103,12 @@ pub enum Node {
 }
 
 impl Node {
+    /// The position of a full path.
     pub fn at(path: &[String]) -> Self {
         path.iter().fold(Self::Declared(&ROOT), |node, key| node.child(key))
     }
 
+    /// The position of a key below this one.
     pub fn child(self, name: &str) -> Self {
         match self {
             Self::Declared(Shape::Table(table) | Shape::Items(table, _)) => {

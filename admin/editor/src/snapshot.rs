@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
+use holdfast_core::center::level::{self, Requirement};
 use holdfast_core::center::{self, Center, Origin, Parsed, Problem, Source};
 use holdfast_core::text::matching::search_key;
 use serde::Serialize;
@@ -10,6 +11,7 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::document::Document;
+use crate::edit::Finding;
 use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
 use crate::redact::{PLACEHOLDER, Scrubber, visible};
@@ -22,6 +24,7 @@ pub struct Snapshot {
     pub(crate) scrubber: Scrubber,
     pub(crate) warnings: Vec<Problem>,
     center: Center,
+    required: Option<Requirement>,
     document: OnceLock<Document>,
     /// By section: the name of each entry, and the words by which it is found.
     words: OnceLock<BTreeMap<&'static str, Vec<(String, String)>>>,
@@ -93,9 +96,18 @@ impl Snapshot {
         Ok(Self::new(outline, parsed.map_err(|errors| errors.first().map_or(1, |error| error.line))?))
     }
 
-    pub(crate) fn new(outline: Outline, Parsed { center, warnings, .. }: Parsed) -> Self {
+    pub(crate) fn new(outline: Outline, parsed: Parsed) -> Self {
+        let (required, Parsed { center, warnings, .. }) = (level::required(&parsed), parsed);
         let scrubber = scrubber(&[&outline]);
-        Self { outline, scrubber, warnings, center, document: OnceLock::new(), words: OnceLock::new() }
+        Self {
+            outline,
+            scrubber,
+            warnings,
+            center,
+            required,
+            document: OnceLock::new(),
+            words: OnceLock::new(),
+        }
     }
 
     /// The text, with its secrets.
@@ -108,6 +120,17 @@ impl Snapshot {
     #[must_use]
     pub const fn center(&self) -> &Center {
         &self.center
+    }
+
+    /// A warning if storing it would raise the storage level above `current`, which cannot be undone.
+    #[must_use]
+    pub fn level_warning(&self, current: u32) -> Option<Finding> {
+        let Requirement { level, cause } =
+            self.required.as_ref().filter(|required| required.level > current)?;
+        Some(Finding::new(format!(
+            "{cause} raises the storage level from {current} to {level}; earlier releases of Holdfast can then no \
+             longer open the store"
+        )))
     }
 
     /// All sections, in the order of the reference.

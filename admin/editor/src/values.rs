@@ -6,6 +6,7 @@ use toml_edit::{Item, Key, TableLike};
 
 use crate::schema::Node;
 
+/// A table as a JSON object.
 pub fn of_table(table: &dyn TableLike) -> Value {
     Value::Object(table.iter().map(|(key, item)| (key.to_owned(), of_item(item))).collect())
 }
@@ -56,6 +57,7 @@ pub fn write(value: &Value, node: Node) -> String {
     }
 }
 
+/// A path as a dotted TOML key.
 pub fn write_key(path: &[String]) -> String {
     path.iter().map(|key| quoted(key)).collect::<Vec<_>>().join(".")
 }
@@ -65,10 +67,12 @@ pub fn read_key(key: &str) -> Option<Vec<String>> {
     Some(Key::parse(key).ok()?.iter().map(|part| part.get().to_owned()).collect())
 }
 
+/// A path with one more key.
 pub fn child_path(path: &[String], key: &str) -> Vec<String> {
     path.iter().cloned().chain([key.to_owned()]).collect()
 }
 
+/// The value at a path of keys.
 pub fn get<'a>(root: &'a Value, path: &[String]) -> Option<&'a Value> {
     path.iter().try_fold(root, |value, key| value.get(key))
 }

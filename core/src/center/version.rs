@@ -3,6 +3,7 @@
 //! stops with an error that names the line.
 
 use std::fmt::Write as _;
+use std::sync::Arc;
 
 use sha2::{Digest as _, Sha256};
 
@@ -85,6 +86,14 @@ pub struct VersionInfo {
     pub version: u64,
     /// `None` if its row holds the full text, as below level 3.
     pub row: Option<VersionRow>,
+}
+
+/// One version of a text.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Document {
+    /// Counts up from 1; 0 is the empty one.
+    pub version: u64,
+    pub text: Arc<str>,
 }
 
 /// The SHA-256 of a text, in hexadecimal.

@@ -281,7 +281,9 @@ async fn editing_works_below_level_3_and_can_raise_it() {
     let unit = json!({ "edits": [{ "section": "unit", "name": "new", "create": true, "set": { "title": "New" } }], "note": "Lost" });
     post(&node, "/changes", (base, "a"), &unit).await.good();
     assert_eq!([&before["level"], &get(&node, "").await["level"]], [2, 2]);
-    post(&node, "/changes", (base + 1, "b"), &json!({ "edits": [{ "section": "privacy" }] })).await.good();
+    let raised =
+        post(&node, "/changes", (base + 1, "b"), &json!({ "edits": [{ "section": "privacy" }] })).await;
+    assert!(raised.good()["warnings"].to_string().contains("raises the storage level from 2 to 3"));
     assert_eq!(get(&node, "").await["level"], 3);
     let history = get(&node, "/versions").await;
     assert_eq!(

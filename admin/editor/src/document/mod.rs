@@ -19,6 +19,7 @@ type Rank = (usize, usize);
 
 type Path = Vec<String>;
 
+/// The blocks of a text, indexed by path.
 #[derive(Default)]
 pub struct Document {
     blocks: Vec<Block>,
@@ -75,6 +76,7 @@ impl Document {
         (position, self.additions)
     }
 
+    /// The text with all changes.
     pub fn write(mut self) -> String {
         self.blocks.sort_by_key(|block| block.rank);
         let mut text = String::new();

@@ -13,6 +13,7 @@ pub use self::scrub::Scrubber;
 use crate::schema::Node;
 use crate::values::identity;
 
+/// Replaces a credential inside a text.
 pub const HIDDEN: &str = "(hidden)";
 /// The start of every placeholder for a whole value.
 pub const PLACEHOLDER: &str = "(hidden";

@@ -64,6 +64,15 @@ fn an_inline_flow_is_shown_and_edited_as_tables() {
 }
 
 #[test]
+fn a_changed_comment_conflicts_with_another_edit_of_the_flow() {
+    let base = center(FLOW);
+    let commented = edit(&base, replace(&FLOW.replace("Asks first", "Asks once")));
+    let mine = proposal(replace(&FLOW.replace("Bye", "Goodbye")));
+    assert_eq!(mine.conflicts(&base, &commented)[0].text, "Change flow main");
+    assert_eq!(mine.conflicts(&base, &edit(&base, json!([{ "section": "privacy" }]))), []);
+}
+
+#[test]
 fn the_graph_has_every_branch() {
     let create = json!([{ "section": "flow", "name": "main", "create": true, "toml": FLOW }]);
     let graph = &review(&center(""), &proposal(create)).report.graphs["main"];

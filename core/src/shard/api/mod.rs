@@ -25,6 +25,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use futures_util::future::join;
 
 use crate::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
+pub use crate::center::version::Document;
 use crate::center::version::{Provenance, VersionInfo};
 use crate::center::{Center, FilesSent, Person, StaffRole};
 use crate::codec::{Redacted, Row};
@@ -474,14 +475,6 @@ pub trait StaffRouter:
 
     /// The cluster's secret, from which tokens are signed; the same on every node.
     fn secret(&self) -> [u8; 32];
-}
-
-/// One version of a text.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Document {
-    /// Counts up from 1; 0 is the empty one.
-    pub version: u64,
-    pub text: Arc<str>,
 }
 
 /// A future that the router returns.

@@ -124,18 +124,11 @@ pub async fn submit(
     caller: &Staff,
     submission: Submission,
 ) -> Result<Outcome, ConfigError> {
-    let Submission { base, mut proposal, source, note, key, dry_run } = submission;
+    let provenance = submission.provenance(caller)?;
+    let Submission { base, mut proposal, dry_run, .. } = submission;
     if !dry_run && shared.console.mode() == ConsoleMode::ReadOnly {
         return Err(Code::ConfigReadOnly.into());
     }
-    let note = line(&note).into_owned();
-    if note.len() > NOTE_BYTES {
-        return Err(Problem::too_large("note", NOTE_BYTES as u64).into());
-    }
-    let author = caller.name();
-    let request =
-        text_hash(&json!([author, key, base, source.name(), note, proposal.fingerprint()]).to_string());
-    let provenance = Provenance { author, source, note, request };
     let versions = Versions { shared, router };
     if base != versions.newest().await {
         return versions.resolve_conflict(base, Arc::new(proposal), &provenance).await;
@@ -160,18 +153,22 @@ pub async fn submit(
     if dry_run {
         return Ok(outcome);
     }
-    let change = shared.begin_change(event(caller, source, base, &outcome.report.changes)).await?;
-    let result = match router.apply_center_as(base, new.text().to_owned(), provenance.clone()).await {
-        Ok(version) => {
-            versions.cache(version, Arc::new(new));
-            Ok(Outcome { applied: true, ..outcome })
-        }
-        Err(ApplyError::Conflict { .. }) => versions.resolve_conflict(base, proposal, &provenance).await,
-        Err(ApplyError::Invalid(errors)) => Err(ConfigError::Invalid { errors: findings(&proposal, errors) }),
-        Err(ApplyError::Request(error)) => Err(error.into()),
-    };
+    let change = shared.begin_change(event(caller, provenance.source, base, &outcome.report.changes)).await?;
+    let result = versions.store((base, new), (proposal, &provenance), outcome).await;
     change.finish(audit::outcome(&result.as_ref().map_err(ConfigError::problem)), None).await;
     result
+}
+
+impl Submission {
+    fn provenance(&self, caller: &Staff) -> Result<Provenance, Problem> {
+        let (author, note) = (caller.name(), line(&self.note).into_owned());
+        if note.len() > NOTE_BYTES {
+            return Err(Problem::too_large("note", NOTE_BYTES as u64));
+        }
+        let request =
+            json!([author, self.key, self.base, self.source.name(), note, self.proposal.fingerprint()]);
+        Ok(Provenance { author, source: self.source, note, request: text_hash(&request.to_string()) })
+    }
 }
 
 fn event(caller: &Staff, source: VersionSource, base: u64, changes: &Changes) -> audit::Event {
@@ -255,7 +252,28 @@ impl Versions<'_> {
         if let Some(center) = center {
             review.report.errors = findings(proposal, self.router.check_center(center).await);
         }
+        let level = self.router.center().level;
+        review.report.warnings.extend(review.result.as_ref().and_then(|new| new.level_warning(level)));
         Ok(review)
+    }
+
+    async fn store(
+        self,
+        (base, new): (u64, Snapshot),
+        (proposal, provenance): (Arc<Proposal>, &Provenance),
+        outcome: Outcome,
+    ) -> Result<Outcome, ConfigError> {
+        match self.router.apply_center_as(base, new.text().to_owned(), provenance.clone()).await {
+            Ok(version) => {
+                self.cache(version, Arc::new(new));
+                Ok(Outcome { applied: true, ..outcome })
+            }
+            Err(ApplyError::Conflict { .. }) => self.resolve_conflict(base, proposal, provenance).await,
+            Err(ApplyError::Invalid(errors)) => {
+                Err(ConfigError::Invalid { errors: findings(&proposal, errors) })
+            }
+            Err(ApplyError::Request(error)) => Err(error.into()),
+        }
     }
 
     /// What the retention periods of `new` would delete beyond those of the active version.
