@@ -86,7 +86,7 @@ impl Encoding {
             _ if is_padded => narrow(start.as_slice().chain(file))?,
             (even, odd) if odd > 4 * even && odd > start.len() / 32 => UTF_16LE,
             (even, odd) if even > 4 * odd && even > start.len() / 32 => UTF_16BE,
-            _ => return Err(SheetError::NotCsv("binary data")),
+            _ => return Err(SheetError::NotCsv("binary data, or text with zero bytes")),
         };
         Ok(Self(Table::Web(encoding)))
     }

@@ -90,13 +90,10 @@ impl Field {
         let is_language = self.0 == "text.";
         let separators: &[char] = if is_language { &['.', ':', '_', '-', '(', ' '] } else { &['.', ':'] };
         let (family, suffix) = title.split_once(separators)?;
-        let suffix = match self.1 {
-            Format::Text if is_language => {
-                suffix.trim_matches(['(', ')', ' ']).to_lowercase().replace('_', "-")
-            }
-            Format::Text => tidy(suffix),
-            _ => tidy(suffix).to_lowercase(),
-        };
+        let mut suffix = tidy(suffix).to_lowercase();
+        if is_language {
+            suffix = suffix.trim_matches(['(', ')', ' ']).replace('_', "-");
+        }
         let is_named = self.2.split(' ').any(|alias| alias == header_key(family));
         (is_named && self.allows(&suffix)).then(|| format!("{}{suffix}", self.0))
     }

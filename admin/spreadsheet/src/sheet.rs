@@ -186,8 +186,10 @@ impl Sheet {
         }
         let mut filled = record.cells.iter().filter(|cell| !cell.is_empty());
         let first = filled.next()?;
-        let is_prose = first.contains(' ') && first.contains(char::is_alphabetic);
-        let is_note = is_prose && self.columns.len() > 1 && filled.clone().next().is_none();
+        let words = first.split(' ').filter(|word| word.contains(char::is_alphabetic)).count();
+        let is_prose = words > 1 || first.contains(": ");
+        let is_rule = !first.contains(char::is_alphanumeric);
+        let is_note = (is_prose || is_rule) && self.columns.len() > 1 && filled.clone().next().is_none();
         // A response can be about a total, and then has a text.
         let is_sum = cell::is_total(first)
             && (kind != Kind::Responses || !filled.any(|cell| cell.contains(char::is_alphabetic)));

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use icu_normalizer::ComposingNormalizer;
+
 use crate::cell::{self, header_key, tidy};
 use crate::fields::Format;
 use crate::{Cause, Kind, RowProblem};
@@ -143,7 +145,12 @@ fn skills(list: &str) -> Result<String, Cause> {
 }
 
 fn number(text: &str) -> Result<u32, Cause> {
-    let unsigned = text.strip_prefix('+').unwrap_or(text);
+    let text = ComposingNormalizer::new_nfkc().normalize(text);
+    if cell::is_scientific(&text) {
+        let value: f64 = text.replace(',', ".").parse().map_err(|_| Cause::NotANumber)?;
+        return value.to_string().parse().map_err(|_| Cause::NotANumber);
+    }
+    let unsigned = text.strip_prefix('+').unwrap_or(&text);
     let digits = cell::without_zero_fraction(unsigned).unwrap_or(unsigned);
     digits.parse().ok().filter(|_| cell::is_digits(digits)).ok_or(Cause::NotANumber)
 }

@@ -115,9 +115,12 @@ fn unknown_columns_are_ignored_until_they_are_mapped() {
 
 #[test]
 fn rows_that_are_split_wrongly_or_are_not_data_are_invalid() {
-    let file = "customer,name\n1,Lee, Ann\n2,\"Bo\" Li\n3,Cy\nTotal,3\nExported in May\n";
+    let file = "customer,name\n1,Lee, Ann\n2,\"Bo\" Li\n3,Cy\nTotal,3\nExported in May\n-----\n";
     let sheet = sheet(Kind::Contacts, file);
-    assert_eq!(rows(&sheet), ["ExtraCells", "StrayQuote", "customer=3|name=Cy", "NotData", "NotData"]);
+    assert_eq!(
+        rows(&sheet),
+        ["ExtraCells", "StrayQuote", "customer=3|name=Cy", "NotData", "NotData", "NotData"]
+    );
     assert_eq!(sheet.rows[0].problems[0].column.as_deref(), Some("C"));
     assert_eq!(causes(Kind::Responses, "name,text\ntotal,Your total is due.\n"), []);
 }

@@ -10,7 +10,7 @@ fn headers_are_matched_in_english_and_german() {
         "Kunden-Nr.;E-Mail-Adresse;Name;Vorname;Handy;Attribut: Ort;Notiz\n7;a@b.de;Li;Bo;+49 171 1;Ulm;x";
     assert_eq!(
         rows(&sheet(Kind::Contacts, contacts)),
-        ["attribute.Ort=Ulm|customer=7|email=a@b.de|first_name=Bo|last_name=Li|mobile=+49 171 1"]
+        ["attribute.ort=Ulm|customer=7|email=a@b.de|first_name=Bo|last_name=Li|mobile=+49 171 1"]
     );
     let responses = "Titel,KÜRZEL,Text (de),text_EN,text.pt_BR,Text length\nhi,h,Hallo,Hello,Olá,5";
     assert_eq!(
@@ -27,6 +27,7 @@ fn numbers_booleans_and_lists_are_normalized() {
     for row in [
         "a;3;agent,admin;german:3,tax:1;true;false;2",
         "a;3,00;Agent | Administrator | agent;German = 3 tax: 1;WAHR;FALSCH;2.0",
+        "a;3,0E+00;agent admin;german:３ tax:1;1;0;２",
         "a;+3;\"agent;admin\";\"german:3\ntax:1\";x;nein;'2",
     ] {
         assert_eq!(rows(&sheet(Kind::Agents, format!("{header}\n{row}"))), [expected], "{row}");

@@ -21,7 +21,7 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     let node = start("[contacts]\nphone_region = 'DE'\n[unit.other]\ntitle = 'Other'").await;
     let file = "Kundennummer;E-Mail;Telefon;Vorname;Nachname;Attribut: Notiz;Einheit\n\
         =\"007\";Ida@Example.com;030 23125007;Ida;Lang;card 4111 1111 1111 1111;\n\
-        8;;030 23125007;Jo;Lang;;\n;kim@example.com;;Kim;;;\n9;;4,93023E+11;;;;\n;no address;;;;;\n\
+        8;;030 23125007;Jo;Lang;;\n;kim@example.com;;Kim;;;\n9;;4,93023E+11;;;;\n;no address;;Nils;;;\n\
         10;twin@example.com;;;;;\n;TWIN@example.com;;;;;\n11;;;Far;;;other\n12;;;;;;mars\n";
     let (first, applied) = import(&node, "a", file).await;
     assert_eq!(
@@ -43,7 +43,7 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     let [ida] = &find(&node, "q=Ida%20Lang").await[..] else { panic!("one contact has the name") };
     assert_eq!(ida["identifiers"][0]["value"], "007");
     assert!(ida["identifiers"].as_array().unwrap().iter().all(|identifier| identifier["verified"] == false));
-    assert!(!ida["attributes"]["Notiz"].as_str().unwrap().contains("4111 1111 1111"), "{ida}");
+    assert!(!ida["attributes"]["notiz"].as_str().unwrap().contains("4111 1111 1111"), "{ida}");
     assert_eq!(
         statuses(&preview(&node, "contacts", file).await)[..3],
         ["2 unchanged", "3 unchanged", "4 unchanged"]
@@ -58,7 +58,7 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     apply(&node, "contacts", (&first, "a"), &valid_rows(&first)).await.good();
     let [ida] = &find(&node, "email=ida@example.com").await[..] else { panic!("the retry adds no contact") };
     assert_eq!(ida["attributes"]["name"], "Ida Kurz", "a late retry undoes nothing");
-    assert!(ida["attributes"]["Notiz"].is_string(), "a missing column changes nothing");
+    assert!(ida["attributes"]["notiz"].is_string(), "a missing column changes nothing");
 
     let row = |values: Value| json!({ "row": 2, "values": values });
     let both =

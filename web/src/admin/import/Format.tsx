@@ -81,7 +81,7 @@ export function Format({ job, preview }: Props) {
 
 /** The fields that a column can fill. Its header completes those that take a suffix. */
 function fieldsFor({ header, field }: ImportColumn, fields: string[]): string[] {
-  const name = [...header].slice(0, 64).join("").trim();
+  const name = [...header.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim();
   const suffix = (family: string) => {
     if (family === "attribute.") return name;
     const word = name.toLowerCase();
