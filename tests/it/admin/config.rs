@@ -194,8 +194,8 @@ async fn bad_requests_are_explained_and_store_nothing() {
         assert_eq!((answer.code(), &answer.json()["errors"]), ("invalid_config".into(), &preview["errors"]));
     }
     for (below, base, body, status) in [
-        ("/changes?dryrun", 1, nick.clone(), 422),
-        ("/changes?dry_run=perhaps", 1, nick.clone(), 422),
+        ("/changes?dryrun", 1, nick.clone(), 400),
+        ("/changes?dry_run=perhaps", 1, nick.clone(), 400),
         ("/changes", u64::MAX, nick.clone(), 412),
         ("/changes", 1, json!({ "edits": nick["edits"], "note": "n".repeat(401) }), 413),
         ("/rollback", 1, json!({ "version": 0 }), 404),

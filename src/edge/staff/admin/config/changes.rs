@@ -55,7 +55,7 @@ impl<S: Send + Sync> FromRequestParts<S> for BaseVersion {
         let query = parts.uri.query().unwrap_or_default();
         let dry_run = Params::read(query, &["dry_run".to_owned()])?.choice("dry_run", &FLAG)?;
         if dry_run.is_none() && query.contains("dry") {
-            return Err(Problem::malformed("dry_run", "`dry_run` must be true or false"));
+            return Err(Problem::field(Code::MalformedQuery, "dry_run", "`dry_run` must be true or false"));
         }
         let given = parts.headers.get(header::IF_MATCH).ok_or(Code::IfMatchRequired)?;
         let base = given.to_str().ok().and_then(|text| text.trim_matches('"').parse().ok());

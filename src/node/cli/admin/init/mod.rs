@@ -10,6 +10,7 @@ use clap::Args;
 
 use super::secrets;
 use crate::center::{self, Source, quoted};
+use crate::edge::auth::password::temporary;
 use crate::node::cli::Wrong;
 use crate::node::config::{DEFAULT_FILE, Flags, Sources, load};
 use crate::node::exit::Exit;
@@ -54,8 +55,8 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     }
     let admin = admin_name(options)?;
     let (key, key_hash) = secrets::new_key()?;
-    // The name is checked before the password is typed.
-    check(&center_text(&admin, "", &key_hash))?;
+    // The name is checked before the password is typed, with a hash that is never written.
+    check(&center_text(&admin, &temporary(0).hash, &key_hash))?;
     let center = center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash);
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
