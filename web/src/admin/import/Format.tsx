@@ -38,7 +38,7 @@ interface Props {
 export function Format({ job, preview }: Props) {
   const choices = job.choices.value;
   const modes = PASSWORDS.filter((mode) => mode !== "single_sign_on" || preview.single_sign_on);
-  const separator = preview.separator === "\t" ? t("format.tab") : preview.separator;
+  const separator = preview.separator === "\t" ? t("format.tab") : `"${preview.separator}"`;
   return (
     <section aria-labelledby="import-format">
       <h2 id="import-format">{t("format")}</h2>
