@@ -218,7 +218,7 @@ function F({ job: t, preview: n }) {
 	});
 }
 function I({ header: e, field: t }, n) {
-	let r = [...e].slice(0, 64).join("").trim(), i = (e) => {
+	let r = [...e.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim(), i = (e) => {
 		if (e === "attribute.") return r;
 		let t = r.toLowerCase();
 		return (e === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(t) ? t : "";
