@@ -1,7 +1,7 @@
 /** Small CSV files that the console hands to the admin. */
 
 import { language } from "../../i18n/translate.ts";
-import { saveFile } from "../privacy/requests.ts";
+import { saveFile } from "./saveFile.ts";
 
 /** Spreadsheets expect semicolons where numbers have a decimal comma, and take a leading sign for a formula. */
 export function saveCsv(name: string, rows: string[][]): void {
