@@ -159,7 +159,7 @@ var N = [
 	"reset"
 ];
 function F({ job: t, preview: n }) {
-	let i = t.choices.value, a = P.filter((e) => e !== "single_sign_on" || n.single_sign_on), o = n.separator === "	" ? A("format.tab") : n.separator;
+	let i = t.choices.value, a = P.filter((e) => e !== "single_sign_on" || n.single_sign_on), o = n.separator === "	" ? A("format.tab") : `"${n.separator}"`;
 	return e("section", {
 		"aria-labelledby": "import-format",
 		children: [
