@@ -44,16 +44,16 @@ async fn journals_that_the_task_has_not_reached_are_counted_before_they_are_eras
 #[tokio::test(start_paused = true)]
 async fn the_backfill_finds_an_agents_days_after_erased_ones() {
     let history = History::generate().await;
-    let world = history.world();
-    let is_second = |id: &JournalId| matches!(id, JournalId::Agent(_, 2));
-    let second = world.journals().into_iter().find(is_second).expect("an agent with two days");
-    let JournalId::Agent(agent, _) = second.clone() else { unreachable!() };
-    let first = JournalId::Agent(agent, 1);
-    let partition = keys::journal(&first);
-    for key in world.store.table(Table::Records).keys().filter(|(own, _)| *own == partition) {
-        world.store.damage(Table::Records, key, None);
+    let first = history.world().journals().pop_last().unwrap();
+    let JournalId::Agent(agent, 1) = first.clone() else { panic!("{first:?} is no first day") };
+    let second = JournalId::Agent(agent, 2);
+    let records = history.store.table(Table::Records).into_iter();
+    for (key, (_, value)) in records.filter(|((partition, _), _)| *partition == keys::journal(&first)) {
+        history.store.damage(Table::Records, &key, None);
+        history.store.damage(Table::Records, &(keys::journal(&second).into(), key.1), Some(value));
     }
-    world.store.apply(Marker::default().put(&first));
+    history.store.apply(Marker::default().put(&first));
+    let world = history.world();
     let _task = world.start(1);
     world.catch_up().await;
     assert!(read_summary(&*world.store, &second).await.unwrap().is_some());
