@@ -160,8 +160,9 @@ async fn certificates_verify_unless_altered(node: &Node, request: &str) {
 async fn bad_requests_are_explained(node: &Node, erased: &str) {
     let (session, _) = chat(node, "support", "numbat").await;
     let confirmed = json!({"session": session, "reference": "DSR-2", "confirmed_count": 1});
-    assert_eq!(post(node, "erasures?dry_run", confirmed.clone()).await.status, 200);
+    assert_eq!(post(node, "erasures?dry_run=true", confirmed.clone()).await.status, 200);
     for (path, body, code) in [
+        ("erasures?dry_run", confirmed.clone(), "malformed_query"),
         ("erasures?dryrun=true", confirmed.clone(), "malformed_query"),
         ("erasures?dry_run=maybe", confirmed, "malformed_query"),
         ("erasures", json!({"session": session, "reference": "DSR-2"}), "malformed_field"),

@@ -1,4 +1,4 @@
-//! Extractors of admin routes: the idempotency key, and bodies with a limit of their own.
+//! Extractors of admin routes: the idempotency key, `dry_run`, and bodies with a limit of their own.
 
 use std::sync::Arc;
 
@@ -11,8 +11,9 @@ use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::{IntoParams, PartialSchema as _};
 
 use crate::edge::ApiState;
-use crate::edge::http::{Key, body, buffer};
-use crate::json::errors::Problem;
+use crate::edge::http::params::FLAG;
+use crate::edge::http::{Key, Params, body, buffer};
+use crate::json::errors::{Code, Problem};
 
 /// The `Idempotency-Key` header: 1 to 128 visible ASCII characters. Without the header it is random, so a retry
 /// is a new request. `params(IdempotencyKey)` documents it.
@@ -38,6 +39,24 @@ impl IntoParams for IdempotencyKey {
             ))
             .schema(Some(String::schema()));
         vec![parameter.build()]
+    }
+}
+
+/// The query parameter `dry_run`. A misspelled or empty one is an error, because ignoring it would make the
+/// change. It does not use the [`Params`] extractor, which knows only the parameters of a path's `GET`.
+#[derive(Clone, Copy, Debug)]
+pub struct DryRun(pub bool);
+
+impl<S: Send + Sync> FromRequestParts<S> for DryRun {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let query = parts.uri.query().unwrap_or_default();
+        let dry_run = Params::read(query, &["dry_run".to_owned()])?.choice("dry_run", &FLAG)?;
+        if dry_run.is_none() && query.to_ascii_lowercase().contains("dry") {
+            return Err(Problem::field(Code::MalformedQuery, "dry_run", "`dry_run` must be true or false"));
+        }
+        Ok(Self(dry_run == Some(true)))
     }
 }
 

@@ -19,7 +19,7 @@ use crate::center::Center;
 use crate::edge::resource::Routes;
 use crate::json::errors::{Code, Problem};
 pub use agents::sign_out_devices;
-pub use extract::{IdempotencyKey, LargeBody, RawBody};
+pub use extract::{DryRun, IdempotencyKey, LargeBody, RawBody};
 
 /// The storage level of audit entries, holds, erasures and password overrides.
 pub const LEVEL: u32 = 3;

@@ -14,10 +14,8 @@ use utoipa::{IntoParams, ToSchema};
 use super::{ConfigError, Outcome, Submission, Versions, no_version, submit};
 use crate::center::version::{VersionSource, text_hash};
 use crate::edge::auth::{Staff, password};
-use crate::edge::http::Params;
-use crate::edge::http::params::FLAG;
 use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::admin::{IdempotencyKey, LargeBody, RawBody, require_level};
+use crate::edge::staff::admin::{DryRun, IdempotencyKey, LargeBody, RawBody, require_level};
 use crate::json::errors::{Code, Problem};
 use crate::limits::CENTER_BYTES;
 use crate::text::encoding;
@@ -50,18 +48,13 @@ pub struct BaseVersion {
 impl<S: Send + Sync> FromRequestParts<S> for BaseVersion {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
-        // A misspelled or empty `dry_run` must be an error, because ignoring it would apply the change.
-        let query = parts.uri.query().unwrap_or_default();
-        let dry_run = Params::read(query, &["dry_run".to_owned()])?.choice("dry_run", &FLAG)?;
-        if dry_run.is_none() && query.contains("dry") {
-            return Err(Problem::field(Code::MalformedQuery, "dry_run", "`dry_run` must be true or false"));
-        }
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let DryRun(dry_run) = DryRun::from_request_parts(parts, state).await?;
         let given = parts.headers.get(header::IF_MATCH).ok_or(Code::IfMatchRequired)?;
         let base = given.to_str().ok().and_then(|text| text.trim_matches('"').parse().ok());
         let base =
             base.ok_or_else(|| Problem::malformed("If-Match", "If-Match must be the number of a version"))?;
-        Ok(Self { base, dry_run: dry_run.unwrap_or(false) })
+        Ok(Self { base, dry_run })
     }
 }
 

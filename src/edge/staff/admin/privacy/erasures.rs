@@ -13,10 +13,9 @@ use holdfast_privacy::{Requester, Restore};
 use super::{audited_id, privacy};
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::http::params::FLAG;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::staff::admin::audit::outcome;
-use crate::edge::staff::admin::{IdempotencyKey, LargeBody, require_level};
+use crate::edge::staff::admin::{DryRun, IdempotencyKey, LargeBody, require_level};
 use crate::json::errors::Problem;
 
 /// The most bytes of a body, which can list 10,000 conversations.
@@ -59,15 +58,14 @@ async fn request_erasure(
     shared: SharedState,
     router: StaffBackend,
     caller: Staff,
-    params: Params,
+    DryRun(is_dry_run): DryRun,
     IdempotencyKey(key): IdempotencyKey,
     LargeBody(body): LargeBody<NewErasure, BODY_BYTES>,
 ) -> Result<Response, Problem> {
     require_level(&shared.router.center())?;
     let (privacy, name) = (privacy(router.as_ref()), caller.name());
     let object = audited_id([&body.contact_id, &body.session]).unwrap_or_default();
-    // A bare `?dry_run` must not erase.
-    if params.choice("dry_run", &FLAG)?.unwrap_or_else(|| params.below("dry_run").next().is_some()) {
+    if is_dry_run {
         let preview = privacy.preview(&body).await;
         shared.audit_access(&caller.event("erasure_preview").object(object), preview.is_ok());
         return Ok(Json(preview?).into_response());
