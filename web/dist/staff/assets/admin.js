@@ -1,4 +1,4 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./requests.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
 import { An as e, At as t, En as n, Gn as r, Jt as i, Rn as a, Xt as o, a as s, c, en as l, fn as u, i as d, jn as f, o as p, qn as m } from "./shared.js";
 import { n as h, r as g, t as _ } from "./Sheet.js";
 import { t as v } from "./Link.js";
@@ -7,17 +7,17 @@ var y = [
 	{
 		name: "import",
 		title: "page.import",
-		load: () => n(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6]), import.meta.url)
+		load: () => n(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)
 	},
 	{
 		name: "audit",
 		title: "page.audit",
-		load: () => n(() => import("./audit-AuditPage.js"), __vite__mapDeps([7,1,2,3,8,4,9]), import.meta.url)
+		load: () => n(() => import("./audit-AuditPage.js"), __vite__mapDeps([6,1,2,3,7,4,8]), import.meta.url)
 	},
 	{
 		name: "privacy",
 		title: "page.privacy",
-		load: () => n(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([10,1,2,3,5,4,11,12]), import.meta.url)
+		load: () => n(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([9,1,2,3,10,4,11]), import.meta.url)
 	}
 ];
 // src/admin/shell/Lazy.tsx

@@ -1,7 +1,6 @@
 import { At as e, Dn as t, En as n, F as r, Fn as i, Gn as a, In as o, Kn as s, Ln as c, On as l, P as u, Vn as d, Xt as f, Z as p, b as m, cn as h, in as g, jn as _, kn as v, nn as y, qt as b, rn as x, tn as S } from "./shared.js";
 import { n as C, r as w, t as T } from "./Sheet.js";
 import { t as E } from "./saveFile.js";
-import "./requests.js";
 // src/admin/parts/csv.ts
 function D(e, t) {
 	let n = new Intl.NumberFormat(v.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {

@@ -1,17 +1,151 @@
-import { At as e, F as t, Gn as n, Kn as r, On as i, P as a, S as o, T as s, Vn as c, Xt as l, Z as u, i as d, jn as f, kn as p, l as m, qt as h, r as g, sn as _, tn as v, w as y, x as b } from "./shared.js";
-import { n as x, r as ee, t as S } from "./Sheet.js";
-import { i as C, n as w, r as T, t as E } from "./requests.js";
-import { t as D } from "./saveFile.js";
-import { n as O, t as k } from "./labels.js";
+import { At as e, C as t, Dn as n, En as r, F as i, Gn as a, Kn as o, On as s, P as c, Rn as l, S as u, T as d, Vn as f, Xt as p, Z as m, cn as h, i as g, jn as _, kn as ee, l as v, qt as y, r as b, sn as te, tn as x, w as S, x as C } from "./shared.js";
+import { n as w, r as T, t as E } from "./Sheet.js";
+import { n as D, t as O } from "./labels.js";
+import { t as k } from "./saveFile.js";
+// src/admin/privacy/i18n.ts
+var A = n({
+	loading: "Loading…",
+	status: "Status",
+	subject: "Applies to",
+	reference: "Case reference",
+	"reference.hint": "stored permanently; no personal data",
+	"tab.label": "Topic",
+	"tab.erasure": "Erasure",
+	"tab.export": "Access export",
+	"tab.holds": "Legal holds",
+	"tab.retention": "Retention",
+	"kind.contact": "Contact",
+	"kind.session": "Conversation",
+	"kind.service": "Service",
+	"find.kind": "Type",
+	"find.contact": "Name, email, phone, customer number or contact ID",
+	"find.session": "Conversation ID",
+	"find.service": "Service name, as in the configuration",
+	"find.search": "Search",
+	"find.select": "Select",
+	"find.change": "Change",
+	"find.count": {
+		one: "{count} contact found",
+		other: "{count} contacts found"
+	},
+	"find.notAnId": "A conversation ID has 36 characters. It is in the address of the history page.",
+	"preview.title": "Conversations",
+	"preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
+	"preview.none": "There are no conversations.",
+	"preview.merged": "This covers {count} merged contacts.",
+	"preview.include": "Include",
+	"preview.includeOne": "Include the conversation of {time}",
+	"preview.started": "Started",
+	"preview.unit": "Unit",
+	"preview.verified": "Verified",
+	"preview.unverified": "Unverified",
+	"preview.open": "still open",
+	"preview.held": "on legal hold",
+	"erasure.title": "Erase a contact or conversation",
+	"erasure.intro": "Erasure removes messages, files and personal details. Totals in reports stay.",
+	"erasure.held": "Data on legal hold is erased only after the hold is released.",
+	"erasure.start": "Erase…",
+	"erasure.confirm": "Confirm the erasure",
+	"erasure.contact": {
+		one: "The contact and {count} conversation will be erased, even if it is open. This cannot be undone.",
+		other: "The contact and {count} conversations will be erased, including open ones. This cannot be undone."
+	},
+	"erasure.conversations": {
+		one: "{count} conversation will be erased, even if it is open. This cannot be undone.",
+		other: "{count} conversations will be erased, including open ones. This cannot be undone."
+	},
+	"erasure.type": "To confirm, type the number of conversations ({count})",
+	"erasure.go": "Erase permanently",
+	"erasure.requests": "Erasure requests",
+	"erasure.none": "There are no erasure requests.",
+	"erasure.requested": "Requested",
+	"erasure.certificate": "Certificate",
+	"erasure.key": "Public key",
+	"erasure.newer": "Newer",
+	"erasure.older": "Older",
+	"erasure.running": "In progress",
+	"erasure.partial": "Waiting for a legal hold",
+	"erasure.complete": "Complete",
+	"erasure.progress": {
+		one: "{erased} of {count} conversation erased",
+		other: "{erased} of {count} conversations erased"
+	},
+	"erasure.heldCount": "{count} on hold",
+	"erasure.contactHeld": "profile on hold",
+	"erasure.retrying": "Retrying after an error: {error}",
+	"export.title": "Export a person's data",
+	"export.intro": "The ZIP file has the profile, conversations and files. Verify the requester's identity before you send it.",
+	"export.internal": "Add notes and staff-only messages in a separate folder, for review",
+	"export.go": "Download ZIP file",
+	"export.running": "Downloading…",
+	"export.interrupted": "The export was interrupted, and nothing was saved. Try again.",
+	"holds.title": "Place a legal hold",
+	"holds.intro": "A hold blocks erasure, retention, redaction and the deletion of files.",
+	"holds.place": "Place hold",
+	"holds.tooLate": "The hold is active, but the erasure of these had already begun: {ids}",
+	"holds.active": "Active holds",
+	"holds.none": "There are no legal holds.",
+	"holds.placed": "Placed",
+	"holds.action": "Action",
+	"holds.release": "Release",
+	"holds.releaseTitle": "Release the hold {reference}?",
+	"holds.releaseHint": "Waiting erasure requests and retention may then delete the data at once.",
+	"holds.releaseGo": "Release hold",
+	"retention.title": "Retention rules",
+	"retention.intro": "Set the periods in each service (keep) and in the privacy settings. Data without a rule is kept forever.",
+	"retention.none": "There are no rules, so nothing is deleted.",
+	"retention.data": "Data",
+	"retention.keep": "Kept for",
+	"retention.pending": "Pending change",
+	"retention.conversations": "Conversations of {service}",
+	"retention.contacts": "Contacts without conversations",
+	"retention.agent_days": "Agents' working days",
+	"retention.audit": "Audit log",
+	"retention.forever": "Forever",
+	"retention.from": "{keep}, from {time}",
+	"retention.pass": "Daily pass",
+	"retention.run": "Run now",
+	"retention.noPass": "No pass has run yet.",
+	"retention.running": "Running since {time}.",
+	"retention.finished": "Finished on {time}.",
+	"retention.counts": "Erased conversations: {conversations}, contacts: {contacts}, working days: {agent_days}. Kept on hold: {held}.",
+	"retention.paused": "Retention is paused, because the server's clock jumped to {time}. If that is wrong, fix the clock first.",
+	"retention.today": "Today's date",
+	"retention.confirm": "Confirm date and resume",
+	"error.noSession": "There is no conversation with this ID.",
+	"error.changed": "The list of conversations has changed. Check it again.",
+	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
+	"error.level": "This requires storage level 3. Add a [privacy] section to the configuration."
+}, { de: () => r(() => import("./privacy-de.js"), [], import.meta.url) }), j = 1e3, M = {
+	no_session: "error.noSession",
+	erasure_changed: "error.changed",
+	backfill_running: "error.backfill",
+	level_too_low: "error.level"
+};
+function N(e) {
+	let n = e.code && M[e.code];
+	return n ? A(n) : t(e);
+}
+var P = (...e) => ({ "Idempotency-Key": l(h, e) });
+function F(e, t) {
+	a(() => {
+		let n = t ? setTimeout(() => void e.load(), j) : void 0;
+		return () => clearTimeout(n);
+	}, [
+		e,
+		t,
+		e.data.value
+	]);
+}
 // src/admin/privacy/parts.tsx
-var A = (e) => new Intl.DateTimeFormat(p.value, {
+var I = (e) => new Intl.DateTimeFormat(ee.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), j = ({ problem: t }) => t && e(x, {
+}).format(new Date(e)), L = ({ problem: t }) => t && e(w, {
 	kind: "error",
-	children: E(t.details)
+	children: N(t.details)
 });
-function M({ label: t, columns: n, children: r }) {
+function R({ label: t, columns: n, children: r }) {
 	return e("section", {
 		class: "privacy-table",
 		tabIndex: 0,
@@ -26,36 +160,36 @@ function M({ label: t, columns: n, children: r }) {
 		})
 	});
 }
-var N = ({ session: t, children: n }) => e("a", {
-	href: `${m("history")}?session=${t}`,
+var z = ({ session: t, children: n }) => e("a", {
+	href: `${v("history")}?session=${t}`,
 	children: n
 });
-function P({ of: { session: t, contact_id: n, service: i } }) {
-	let a = e("code", { children: t ?? n ?? i });
-	return e(r, { children: [
-		C(t ? "kind.session" : n ? "kind.contact" : "kind.service"),
+function B({ of: { session: t, contact_id: n, service: r } }) {
+	let i = e("code", { children: t ?? n ?? r });
+	return e(o, { children: [
+		A(t ? "kind.session" : n ? "kind.contact" : "kind.service"),
 		" ",
-		t ? e(N, {
+		t ? e(z, {
 			session: t,
-			children: a
-		}) : a
+			children: i
+		}) : i
 	] });
 }
-var F = ({ value: n, onInput: r }) => e(t, {
-	label: C("reference"),
-	hint: C("reference.hint"),
+var V = ({ value: t, onInput: n }) => e(i, {
+	label: A("reference"),
+	hint: A("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
-	value: n,
-	onInput: ({ currentTarget: e }) => r(e.value)
-}), te = 6e4;
-function I(e) {
+	value: t,
+	onInput: ({ currentTarget: e }) => n(e.value)
+}), H = 6e4;
+function U(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
-		timeoutMs: te
-	}, n = o(() => h("POST /v1/admin/erasures", t), ""), r = f(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
+		timeoutMs: H
+	}, n = u(() => y("POST /v1/admin/erasures", t), ""), r = _(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
 	return {
 		resource: n,
 		excluded: r,
@@ -68,80 +202,80 @@ function I(e) {
 	};
 }
 var ne = ({ verified: e, open: t, held: n }) => [
-	C(e ? "preview.verified" : "preview.unverified"),
-	t && C("preview.open"),
-	n && C("preview.held")
+	A(e ? "preview.verified" : "preview.unverified"),
+	t && A("preview.open"),
+	n && A("preview.held")
 ].filter(Boolean).join(", ");
-function L({ preview: { resource: t, excluded: n, toggle: i } }) {
-	let { value: a } = t.data;
-	if (t.problem.value) return e(j, { problem: t.problem.value });
-	if (!a) return e("p", {
+function W({ preview: { resource: t, excluded: n, toggle: r } }) {
+	let { value: i } = t.data;
+	if (t.problem.value) return e(L, { problem: t.problem.value });
+	if (!i) return e("p", {
 		class: "soft",
-		children: C("loading")
+		children: A("loading")
 	});
-	let o = [
-		C("preview.include"),
-		C("preview.started"),
-		C("kind.service"),
-		C("preview.unit"),
-		C("status")
+	let a = [
+		A("preview.include"),
+		A("preview.started"),
+		A("kind.service"),
+		A("preview.unit"),
+		A("status")
 	];
-	return e(r, { children: [
-		a.contacts.length > 1 && e("p", { children: C("preview.merged", { count: a.contacts.length }) }),
+	return e(o, { children: [
+		i.contacts.length > 1 && e("p", { children: A("preview.merged", { count: i.contacts.length }) }),
 		e("p", {
 			class: "soft",
-			children: C(a.conversations.length ? "preview.hint" : "preview.none")
+			children: A(i.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		a.conversations.length > 0 && e(M, {
-			label: C("preview.title"),
-			columns: o,
-			children: a.conversations.map((t) => {
-				let { session: r, started: a, service: o, unit: s } = t;
+		i.conversations.length > 0 && e(R, {
+			label: A("preview.title"),
+			columns: a,
+			children: i.conversations.map((t) => {
+				let { session: i, started: a, service: o, unit: s } = t;
 				return e("tr", {
-					"data-session": r,
+					"data-session": i,
 					children: [
 						e("td", { children: e("input", {
 							type: "checkbox",
-							"aria-label": C("preview.includeOne", { time: A(a) }),
-							checked: !n.value.has(r),
-							onChange: () => i(r)
+							"aria-label": A("preview.includeOne", { time: I(a) }),
+							checked: !n.value.has(i),
+							onChange: () => r(i)
 						}) }),
-						e("td", { children: e(N, {
-							session: r,
-							children: A(a)
+						e("td", { children: e(z, {
+							session: i,
+							children: I(a)
 						}) }),
 						e("td", { children: o }),
 						e("td", { children: s }),
 						e("td", { children: ne(t) })
 					]
-				}, r);
+				}, i);
 			})
 		})
 	] });
 }
 // src/admin/privacy/Subject.tsx
-var R = ["contact", "session"], re = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-function z(e) {
-	let { contact: t, session: n, service: r } = d.value;
+var G = ["contact", "session"], K = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+function q(e) {
+	let { contact: t, session: n, service: r } = g.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var B = (e = {}) => g({
+var J = (e = {}) => b({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), V = async (e) => e ? (await h("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function H({ kinds: t }) {
-	let r = z(t), i = c(null), a = c(!0);
-	return n(() => {
-		a.current || i.current?.querySelector("input.field, button")?.focus(), a.current = !1;
-	}, [r === null]), e("div", {
-		ref: i,
-		children: r ? e(U, { subject: r }) : e(W, { kinds: t })
+}, { step: !0 }), Y = async (e) => e ? (await y("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function X({ kinds: t }) {
+	let n = q(t), r = f(null), i = f(!0);
+	return a(() => {
+		i.current || r.current?.querySelector("input.field, button")?.focus(), i.current = !1;
+	}, [n === null]), e("div", {
+		ref: r,
+		children: n ? e(re, { subject: n }) : e(ie, { kinds: t })
 	});
 }
-function U({ subject: t }) {
-	let n = "contact_id" in t ? t.contact_id : "", r = o(() => V(n), n).data.value?.[0];
+function re({ subject: t }) {
+	let n = "contact_id" in t ? t.contact_id : "", r = u(() => Y(n), n).data.value?.[0];
 	return e("div", {
 		class: "privacy-subject",
 		children: [e("div", {
@@ -149,75 +283,75 @@ function U({ subject: t }) {
 			children: [r && e("p", { children: [
 				e("b", {
 					dir: "auto",
-					children: O(r)
+					children: D(r)
 				}),
 				" ",
-				k(r)
-			] }), e("p", { children: e(P, { of: t }) })]
-		}), e(a, {
+				O(r)
+			] }), e("p", { children: e(B, { of: t }) })]
+		}), e(c, {
 			small: !0,
-			onClick: () => B(),
-			children: C("find.change")
+			onClick: () => J(),
+			children: A("find.change")
 		})]
 	});
 }
-function W({ kinds: n }) {
-	let r = f("contact"), i = f(""), s = f(""), { data: c, problem: l } = o(() => V(i.value), i.value), u = (e) => {
+function ie({ kinds: t }) {
+	let n = _("contact"), r = _(""), a = _(""), { data: o, problem: s } = u(() => Y(r.value), r.value), l = (e) => {
 		let t = String(new FormData(e).get("subject")).trim();
-		s.value = r.value === "session" && !re.test(t) ? C("find.notAnId") : "", r.value === "contact" ? i.value = t : s.value || B({ [r.value]: t });
-	}, d = r.value === "contact" ? c.value : null;
+		a.value = n.value === "session" && !K.test(t) ? A("find.notAnId") : "", n.value === "contact" ? r.value = t : a.value || J({ [n.value]: t });
+	}, d = n.value === "contact" ? o.value : null;
 	return e("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), u(e.currentTarget);
+			e.preventDefault(), l(e.currentTarget);
 		},
 		children: [
 			e("div", {
 				class: "admin-toolbar",
 				children: [
-					e(t, {
-						label: C("find.kind"),
-						choices: n.map((e) => ({
+					e(i, {
+						label: A("find.kind"),
+						choices: t.map((e) => ({
 							value: e,
-							label: C(`kind.${e}`)
+							label: A(`kind.${e}`)
 						})),
-						value: r.value,
-						onChange: ({ currentTarget: e }) => r.value = e.value
+						value: n.value,
+						onChange: ({ currentTarget: e }) => n.value = e.value
 					}),
 					e("div", {
 						class: "grow",
-						children: e(t, {
-							label: C(`find.${r.value}`),
+						children: e(i, {
+							label: A(`find.${n.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
-							error: s.value
+							error: a.value
 						})
 					}),
-					e(a, {
+					e(c, {
 						type: "submit",
-						children: C(r.value === "contact" ? "find.search" : "find.select")
+						children: A(n.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			e(j, { problem: l.value }),
+			e(L, { problem: s.value }),
 			e("p", {
 				class: "soft",
 				role: "status",
-				children: d && C("find.count", { count: d.length })
+				children: d && A("find.count", { count: d.length })
 			}),
-			d?.map((t) => e(a, {
+			d?.map((t) => e(c, {
 				class: "privacy-hit",
-				onClick: () => B({ contact: t.contact_id }),
+				onClick: () => J({ contact: t.contact_id }),
 				children: [
 					e("b", {
 						dir: "auto",
-						children: O(t)
+						children: D(t)
 					}),
 					" ",
 					e("span", {
 						class: "soft cut",
-						children: k(t)
+						children: O(t)
 					})
 				]
 			}, t.contact_id))
@@ -225,136 +359,136 @@ function W({ kinds: n }) {
 	});
 }
 // src/admin/privacy/AccessExport.tsx
-async function G(e) {
+async function ae(e) {
 	let t = {
-		Authorization: `Bearer ${l.peek()?.token ?? ""}`,
+		Authorization: `Bearer ${p.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, n = () => Promise.reject(C("export.interrupted")), r = {
+	}, n = () => Promise.reject(A("export.interrupted")), r = {
 		method: "POST",
 		headers: t,
 		body: JSON.stringify(e)
-	}, i = await fetch(new URL("v1/admin/access-exports", _), r).catch(n);
-	if (!i.ok) throw new v(i.status, await i.json().catch(() => null));
-	D(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
+	}, i = await fetch(new URL("v1/admin/access-exports", te), r).catch(n);
+	if (!i.ok) throw new x(i.status, await i.json().catch(() => null));
+	k(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function K({ subject: t }) {
-	let n = I(t), i = f(!1), { busy: o, error: s, run: c } = b(E);
-	return e(r, { children: [e(L, { preview: n }), n.resource.data.value && e(r, { children: [
+function oe({ subject: t }) {
+	let n = U(t), r = _(!1), { busy: i, error: a, run: s } = C(N);
+	return e(o, { children: [e(W, { preview: n }), n.resource.data.value && e(o, { children: [
 		e("label", {
 			class: "row",
 			children: [e("input", {
 				type: "checkbox",
-				checked: i.value,
-				onChange: () => i.value = !i.value
-			}), C("export.internal")]
+				checked: r.value,
+				onChange: () => r.value = !r.value
+			}), A("export.internal")]
 		}),
 		e("div", {
 			class: "row",
-			children: [e(a, {
+			children: [e(c, {
 				primary: !0,
-				icon: u,
-				"aria-disabled": o.value,
-				onClick: () => void c(() => G({
+				icon: m,
+				"aria-disabled": i.value,
+				onClick: () => void s(() => ae({
 					...t,
 					exclude: n.exclude,
-					internal: i.value
+					internal: r.value
 				})),
-				children: C("export.go")
+				children: A("export.go")
 			}), e("span", {
 				class: "soft",
 				role: "status",
-				children: o.value && C("export.running")
+				children: i.value && A("export.running")
 			})]
 		}),
-		e(y, { text: s.value })
+		e(S, { text: a.value })
 	] })] });
 }
 // src/admin/privacy/ErasureList.tsx
-var q = async () => D((await h("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-async function J(e) {
-	let t = await h("GET /v1/admin/erasures/{id}/certificate", { path: { id: e } });
-	D(JSON.stringify(t, null, 2), `erasure-${e}.json`);
+var se = async () => k((await y("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+async function ce(e) {
+	let t = await y("GET /v1/admin/erasures/{id}/certificate", { path: { id: e } });
+	k(JSON.stringify(t, null, 2), `erasure-${e}.json`);
 }
-function Y() {
-	let t = f([]), n = t.value.at(-1) ?? "", i = o(() => h("GET /v1/admin/erasures", { query: { cursor: n } }), n), { erasures: s, cursor: c } = i.data.value ?? {};
-	T(i, s?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: l, run: d } = b(E), p = [
-		C("reference"),
-		C("subject"),
-		C("erasure.requested"),
-		C("status"),
-		C("erasure.certificate")
+function le() {
+	let t = _([]), n = t.value.at(-1) ?? "", r = u(() => y("GET /v1/admin/erasures", { query: { cursor: n } }), n), { erasures: i, cursor: a } = r.data.value ?? {};
+	F(r, i?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: s, run: l } = C(N), d = [
+		A("reference"),
+		A("subject"),
+		A("erasure.requested"),
+		A("status"),
+		A("erasure.certificate")
 	];
-	return e(r, { children: [
+	return e(o, { children: [
 		e("div", {
 			class: "row privacy-heading",
 			children: [e("h2", {
 				class: "grow",
-				children: C("erasure.requests")
-			}), e(a, {
+				children: A("erasure.requests")
+			}), e(c, {
 				small: !0,
-				icon: u,
-				onClick: () => void d(q),
-				children: C("erasure.key")
+				icon: m,
+				onClick: () => void l(se),
+				children: A("erasure.key")
 			})]
 		}),
-		e(j, { problem: i.problem.value }),
-		e(y, { text: l.value }),
-		s?.length === 0 && e("p", {
+		e(L, { problem: r.problem.value }),
+		e(S, { text: s.value }),
+		i?.length === 0 && e("p", {
 			class: "soft",
-			children: C("erasure.none")
+			children: A("erasure.none")
 		}),
-		!!s?.length && e(M, {
-			label: C("erasure.requests"),
-			columns: p,
-			children: s.map((t) => e("tr", { children: [
+		!!i?.length && e(R, {
+			label: A("erasure.requests"),
+			columns: d,
+			children: i.map((t) => e("tr", { children: [
 				e("td", {
 					dir: "auto",
 					children: t.reference
 				}),
-				e("td", { children: e(P, { of: t }) }),
-				e("td", { children: [A(t.requested_at), e("p", {
+				e("td", { children: e(B, { of: t }) }),
+				e("td", { children: [I(t.requested_at), e("p", {
 					class: "soft small-text",
 					children: t.requested_by
 				})] }),
-				e("td", { children: e(ie, { erasure: t }) }),
-				e("td", { children: t.certificates > 0 && e(a, {
+				e("td", { children: e(ue, { erasure: t }) }),
+				e("td", { children: t.certificates > 0 && e(c, {
 					small: !0,
-					icon: u,
-					onClick: () => void d(() => J(t.id)),
-					children: C("erasure.certificate")
+					icon: m,
+					onClick: () => void l(() => ce(t.id)),
+					children: A("erasure.certificate")
 				}) })
 			] }, t.id))
 		}),
-		(n || c) && e("div", {
+		(n || a) && e("div", {
 			class: "row",
-			children: [e(a, {
+			children: [e(c, {
 				small: !0,
 				disabled: !n,
 				onClick: () => t.value = t.value.slice(0, -1),
-				children: C("erasure.newer")
-			}), e(a, {
+				children: A("erasure.newer")
+			}), e(c, {
 				small: !0,
-				disabled: !c,
-				onClick: () => t.value = [...t.value, c ?? ""],
-				children: C("erasure.older")
+				disabled: !a,
+				onClick: () => t.value = [...t.value, a ?? ""],
+				children: A("erasure.older")
 			})]
 		})
 	] });
 }
-function ie({ erasure: { status: t, erased: n, conversations: i, held: a, contact_held: o, last_error: s } }) {
+function ue({ erasure: { status: t, erased: n, conversations: r, held: i, contact_held: a, last_error: s } }) {
 	let c = [
-		C("erasure.progress", {
+		A("erasure.progress", {
 			erased: n,
-			count: i
+			count: r
 		}),
-		a > 0 && C("erasure.heldCount", { count: a }),
-		o && C("erasure.contactHeld")
+		i > 0 && A("erasure.heldCount", { count: i }),
+		a && A("erasure.contactHeld")
 	];
-	return e(r, { children: [
+	return e(o, { children: [
 		e("b", {
 			role: "status",
-			children: C(`erasure.${t}`)
+			children: A(`erasure.${t}`)
 		}),
 		e("p", {
 			class: "soft small-text",
@@ -362,167 +496,167 @@ function ie({ erasure: { status: t, erased: n, conversations: i, held: a, contac
 		}),
 		s && e("p", {
 			class: "error-line small-text",
-			children: C("erasure.retrying", { error: s })
+			children: A("erasure.retrying", { error: s })
 		})
 	] });
 }
-function ae({ subject: t, onAccepted: n }) {
-	let i = I(t), o = f(!1), { value: s } = i.resource.data, c = s?.contact_held || s?.conversations.some(({ held: e }) => e);
-	return e(r, { children: [
-		e(L, { preview: i }),
-		c && e(x, {
+function de({ subject: t, onAccepted: n }) {
+	let r = U(t), i = _(!1), { value: a } = r.resource.data, s = a?.contact_held || a?.conversations.some(({ held: e }) => e);
+	return e(o, { children: [
+		e(W, { preview: r }),
+		s && e(w, {
 			kind: "warning",
-			children: C("erasure.held")
+			children: A("erasure.held")
 		}),
-		s && e("div", { children: e(a, {
+		a && e("div", { children: e(c, {
 			primary: !0,
-			disabled: i.count === 0 && "session" in t,
-			onClick: () => o.value = !0,
-			children: C("erasure.start")
+			disabled: r.count === 0 && "session" in t,
+			onClick: () => i.value = !0,
+			children: A("erasure.start")
 		}) }),
-		o.value && e(oe, {
+		i.value && e(et, {
 			subject: t,
-			preview: i,
+			preview: r,
 			onAccepted: n,
-			onClose: () => o.value = !1
+			onClose: () => i.value = !1
 		})
 	] });
 }
-function oe({ subject: n, preview: { resource: r, exclude: i, count: a }, onAccepted: o, onClose: c }) {
-	let [l, u] = [f(""), f("")], { busy: d, error: p, run: m } = b(E), g = w(l.value, a), _ = async () => {
+function et({ subject: t, preview: { resource: n, exclude: r, count: a }, onAccepted: o, onClose: s }) {
+	let [c, l] = [_(""), _("")], { busy: u, error: f, run: p } = C(N), m = P(c.value, a), h = async () => {
 		let e = {
-			...n,
-			exclude: i,
-			reference: l.value.trim(),
+			...t,
+			exclude: r,
+			reference: c.value.trim(),
 			confirmed_count: a
 		};
-		await h("POST /v1/admin/erasures", {
-			header: g,
+		await y("POST /v1/admin/erasures", {
+			header: m,
 			body: e,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof v && e.code === "erasure_changed" && r.load(), e;
+			throw e instanceof x && e.code === "erasure_changed" && n.load(), e;
 		}), o();
 	};
-	return e(s, {
-		title: C("erasure.confirm"),
-		action: C("erasure.go"),
-		disabled: d.value || u.value.trim() !== String(a),
-		error: p.value,
-		onSubmit: () => void m(_),
-		onClose: c,
+	return e(d, {
+		title: A("erasure.confirm"),
+		action: A("erasure.go"),
+		disabled: u.value || l.value.trim() !== String(a),
+		error: f.value,
+		onSubmit: () => void p(h),
+		onClose: s,
 		children: [
-			e("p", { children: C("session" in n ? "erasure.conversations" : "erasure.contact", { count: a }) }),
-			e(F, {
-				value: l.value,
-				onInput: (e) => l.value = e
+			e("p", { children: A("session" in t ? "erasure.conversations" : "erasure.contact", { count: a }) }),
+			e(V, {
+				value: c.value,
+				onInput: (e) => c.value = e
 			}),
-			e(t, {
-				label: C("erasure.type", { count: String(a) }),
+			e(i, {
+				label: A("erasure.type", { count: String(a) }),
 				inputMode: "numeric",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => u.value = e.value
+				onInput: ({ currentTarget: e }) => l.value = e.value
 			})
 		]
 	});
 }
 // src/admin/privacy/Holds.tsx
-var X = [...R, "service"];
-function se({ subject: t, onPlaced: n }) {
-	let r = f(""), { busy: i, error: o, run: s } = b(E), c = w(r.value), l = async () => {
+var Z = [...G, "service"];
+function tt({ subject: t, onPlaced: n }) {
+	let r = _(""), { busy: i, error: a, run: o } = C(N), s = P(r.value), l = async () => {
 		let e = {
 			...t,
 			reference: r.value.trim()
 		};
-		n((await h("POST /v1/admin/holds", {
-			header: c,
+		n((await y("POST /v1/admin/holds", {
+			header: s,
 			body: e
 		})).already_erasing);
 	};
 	return e("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), s(l);
+			e.preventDefault(), o(l);
 		},
 		children: [e("div", {
 			class: "admin-toolbar",
 			children: [e("div", {
 				class: "grow",
-				children: e(F, {
+				children: e(V, {
 					value: r.value,
 					onInput: (e) => r.value = e
 				})
-			}), e(a, {
+			}), e(c, {
 				type: "submit",
 				primary: !0,
 				disabled: i.value,
-				children: C("holds.place")
+				children: A("holds.place")
 			})]
-		}), e(y, { text: o.value })]
+		}), e(S, { text: a.value })]
 	});
 }
-function ce({ hold: { id: t, reference: n }, onClose: r }) {
-	let { busy: a, error: o, run: c } = b(E), l = async () => {
-		await h("DELETE /v1/admin/holds/{id}", { path: { id: t } }).catch((e) => {
-			if (!(e instanceof v && e.status === 404)) throw e;
+function nt({ hold: { id: t, reference: n }, onClose: r }) {
+	let { busy: i, error: a, run: o } = C(N), c = async () => {
+		await y("DELETE /v1/admin/holds/{id}", { path: { id: t } }).catch((e) => {
+			if (!(e instanceof x && e.status === 404)) throw e;
 		}), r();
 	};
-	return e(s, {
-		title: C("holds.releaseTitle", { reference: i(n) }),
-		action: C("holds.releaseGo"),
-		disabled: a.value,
-		error: o.value,
-		onSubmit: () => void c(l),
+	return e(d, {
+		title: A("holds.releaseTitle", { reference: s(n) }),
+		action: A("holds.releaseGo"),
+		disabled: i.value,
+		error: a.value,
+		onSubmit: () => void o(c),
 		onClose: r,
-		children: e("p", { children: C("holds.releaseHint") })
+		children: e("p", { children: A("holds.releaseHint") })
 	});
 }
-function Z({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${C(t ? "retention.finished" : "retention.running", { time: A(t ?? e) })} ${C("retention.counts", {
+function rt({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
+	return `${A(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${A("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function le({ rules: t }) {
-	return t.length === 0 ? e("p", { children: C("retention.none") }) : e(M, {
-		label: C("retention.title"),
+function it({ rules: t }) {
+	return t.length === 0 ? e("p", { children: A("retention.none") }) : e(R, {
+		label: A("retention.title"),
 		columns: [
-			C("retention.data"),
-			C("retention.keep"),
-			C("retention.pending")
+			A("retention.data"),
+			A("retention.keep"),
+			A("retention.pending")
 		],
 		children: t.map(({ kind: t, service: n = "", keep: r, pending: i }) => e("tr", { children: [
-			e("td", { children: C(`retention.${t}`, { service: n }) }),
-			e("td", { children: r ?? C("retention.forever") }),
-			e("td", { children: i && e("b", { children: C("retention.from", {
+			e("td", { children: A(`retention.${t}`, { service: n }) }),
+			e("td", { children: r ?? A("retention.forever") }),
+			e("td", { children: i && e("b", { children: A("retention.from", {
 				keep: i.keep,
-				time: A(i.effective_at)
+				time: I(i.effective_at)
 			}) }) })
 		] }, `${t} ${n}`))
 	});
 }
-function ue({ now: n, onConfirm: r }) {
+function at({ now: t, onConfirm: n }) {
 	return e("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), r(String(new FormData(e.currentTarget).get("date")));
+			e.preventDefault(), n(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [e(x, {
+		children: [e(w, {
 			kind: "warning",
-			children: C("retention.paused", { time: A(n) })
+			children: A("retention.paused", { time: I(t) })
 		}), e("div", {
 			class: "admin-toolbar",
-			children: [e(t, {
-				label: C("retention.today"),
+			children: [e(i, {
+				label: A("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), e(a, {
+			}), e(c, {
 				type: "submit",
 				primary: !0,
-				children: C("retention.confirm")
+				children: A("retention.confirm")
 			})]
 		})]
 	});
@@ -532,92 +666,92 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let t = z(R), n = f(0);
-		return e(r, { children: [
-			e("h2", { children: C("erasure.title") }),
+		let t = q(G), n = _(0);
+		return e(o, { children: [
+			e("h2", { children: A("erasure.title") }),
 			e("p", {
 				class: "soft",
-				children: C("erasure.intro")
+				children: A("erasure.intro")
 			}),
-			e(H, { kinds: R }),
-			t && e(ae, {
+			e(X, { kinds: G }),
+			t && e(de, {
 				subject: t,
 				onAccepted: () => {
-					n.value += 1, B();
+					n.value += 1, J();
 				}
 			}, JSON.stringify(t)),
-			e(Y, {}, n.value)
+			e(le, {}, n.value)
 		] });
 	},
 	export: function() {
-		let t = z(R);
-		return e(r, { children: [
-			e("h2", { children: C("export.title") }),
+		let t = q(G);
+		return e(o, { children: [
+			e("h2", { children: A("export.title") }),
 			e("p", {
 				class: "soft",
-				children: C("export.intro")
+				children: A("export.intro")
 			}),
-			e(H, { kinds: R }),
-			t && e(K, { subject: t }, JSON.stringify(t))
+			e(X, { kinds: G }),
+			t && e(oe, { subject: t }, JSON.stringify(t))
 		] });
 	},
 	holds: function() {
-		let t = z(X), n = o(() => h("GET /v1/admin/holds", {}), ""), i = f([]), s = f(null), c = (e) => {
-			i.value = e, B(), n.load();
-		}, l = n.data.value?.holds;
-		return e(r, { children: [
-			e("h2", { children: C("holds.title") }),
+		let t = q(Z), n = u(() => y("GET /v1/admin/holds", {}), ""), r = _([]), i = _(null), a = (e) => {
+			r.value = e, J(), n.load();
+		}, s = n.data.value?.holds;
+		return e(o, { children: [
+			e("h2", { children: A("holds.title") }),
 			e("p", {
 				class: "soft",
-				children: C("holds.intro")
+				children: A("holds.intro")
 			}),
-			e(H, { kinds: X }),
-			t && e(se, {
+			e(X, { kinds: Z }),
+			t && e(tt, {
 				subject: t,
-				onPlaced: c
+				onPlaced: a
 			}, JSON.stringify(t)),
-			i.value.length > 0 && e(x, {
+			r.value.length > 0 && e(w, {
 				kind: "error",
-				children: C("holds.tooLate", { ids: i.value.join(", ") })
+				children: A("holds.tooLate", { ids: r.value.join(", ") })
 			}),
 			e("h2", {
 				class: "privacy-heading",
-				children: C("holds.active")
+				children: A("holds.active")
 			}),
-			e(j, { problem: n.problem.value }),
-			l?.length === 0 && e("p", {
+			e(L, { problem: n.problem.value }),
+			s?.length === 0 && e("p", {
 				class: "soft",
-				children: C("holds.none")
+				children: A("holds.none")
 			}),
-			!!l?.length && e(M, {
-				label: C("holds.active"),
+			!!s?.length && e(R, {
+				label: A("holds.active"),
 				columns: [
-					C("reference"),
-					C("subject"),
-					C("holds.placed"),
-					C("holds.action")
+					A("reference"),
+					A("subject"),
+					A("holds.placed"),
+					A("holds.action")
 				],
-				children: l.map((t) => e("tr", { children: [
+				children: s.map((t) => e("tr", { children: [
 					e("td", {
 						dir: "auto",
 						children: t.reference
 					}),
-					e("td", { children: e(P, { of: t }) }),
-					e("td", { children: [A(t.placed_at), e("p", {
+					e("td", { children: e(B, { of: t }) }),
+					e("td", { children: [I(t.placed_at), e("p", {
 						class: "soft small-text",
 						children: t.placed_by
 					})] }),
-					e("td", { children: e(a, {
+					e("td", { children: e(c, {
 						small: !0,
-						onClick: () => s.value = t,
-						children: C("holds.release")
+						onClick: () => i.value = t,
+						children: A("holds.release")
 					}) })
 				] }, t.id))
 			}),
-			s.value && e(ce, {
-				hold: s.value,
+			i.value && e(nt, {
+				hold: i.value,
 				onClose: () => {
-					s.value = null, n.load();
+					i.value = null, n.load();
 				}
 			})
 		] });
@@ -625,57 +759,57 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let t = o(() => h("GET /v1/admin/retention", {}), ""), { value: n } = t.data, i = !!n && !n.paused && (n.pass_requested || !!n.pass && !n.pass.finished_at);
-		T(t, i);
-		let { error: s, run: c } = b(E), l = (e) => void c(() => e().then(() => t.load()));
-		return e(r, { children: [
-			e("h2", { children: C("retention.title") }),
+		let t = u(() => y("GET /v1/admin/retention", {}), ""), { value: n } = t.data, r = !!n && !n.paused && (n.pass_requested || !!n.pass && !n.pass.finished_at);
+		F(t, r);
+		let { error: i, run: a } = C(N), s = (e) => void a(() => e().then(() => t.load()));
+		return e(o, { children: [
+			e("h2", { children: A("retention.title") }),
 			e("p", {
 				class: "soft",
-				children: C("retention.intro")
+				children: A("retention.intro")
 			}),
-			e(j, { problem: t.problem.value }),
-			n?.paused && e(ue, {
+			e(L, { problem: t.problem.value }),
+			n?.paused && e(at, {
 				now: n.now,
-				onConfirm: (e) => l(() => h("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+				onConfirm: (e) => s(() => y("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			n && e(le, { rules: n.rules }),
-			n && e(r, { children: [e("div", {
+			n && e(it, { rules: n.rules }),
+			n && e(o, { children: [e("div", {
 				class: "row privacy-heading",
 				children: [e("h2", {
 					class: "grow",
-					children: C("retention.pass")
-				}), e(a, {
+					children: A("retention.pass")
+				}), e(c, {
 					small: !0,
-					disabled: i || n.paused || !n.rules.some(({ keep: e }) => e),
-					onClick: () => l(() => h("POST /v1/admin/retention/passes", {})),
-					children: C("retention.run")
+					disabled: r || n.paused || !n.rules.some(({ keep: e }) => e),
+					onClick: () => s(() => y("POST /v1/admin/retention/passes", {})),
+					children: A("retention.run")
 				})]
 			}), e("p", {
 				role: "status",
-				children: n.pass ? Z(n.pass) : C("retention.noPass")
+				children: n.pass ? rt(n.pass) : A("retention.noPass")
 			})] }),
-			e(y, { text: s.value })
+			e(S, { text: i.value })
 		] });
 	}
 }, $ = Object.keys(Q);
-function de() {
-	let t = $.find((e) => e === d.value.tab) ?? "erasure", n = Q[t];
-	return e(S, {
-		title: ee("page.privacy"),
+function ot() {
+	let t = $.find((e) => e === g.value.tab) ?? "erasure", n = Q[t];
+	return e(E, {
+		title: T("page.privacy"),
 		class: "privacy",
 		children: [e("fieldset", {
 			class: "switch",
 			children: [e("legend", {
 				class: "unseen",
-				children: C("tab.label")
+				children: A("tab.label")
 			}), $.map((n) => e("label", { children: [e("input", {
 				type: "radio",
 				name: "privacy-tab",
 				checked: n === t,
-				onChange: () => g({ tab: n }, { step: !0 })
-			}), C(`tab.${n}`)] }, n))]
+				onChange: () => b({ tab: n }, { step: !0 })
+			}), A(`tab.${n}`)] }, n))]
 		}), e(n, {})]
 	});
 }
-export { de as default };
+export { ot as default };
