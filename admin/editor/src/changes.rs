@@ -11,7 +11,7 @@ use crate::outline::{Outline, scrubber};
 use crate::redact::{Scrubber, visible};
 use crate::schema::{Node, entry_path, sections};
 use crate::snapshot::{Snapshot, entries};
-use crate::values::{child_path, identity, write, write_key};
+use crate::values::{ConfigValue, child_path, identity, write, write_key};
 
 const CHANGES_MAX: usize = 1_000;
 
@@ -39,11 +39,11 @@ pub struct Change {
     pub kind: ChangeKind,
     /// The old value, without secrets.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[schema(nullable = false, value_type = Option<ConfigValue>)]
     pub from: Option<Value>,
     /// The new value, without secrets.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[schema(nullable = false, value_type = Option<ConfigValue>)]
     pub to: Option<Value>,
     /// Whether the key holds a secret, so that `from` and `to` may look the same.
     pub secret: bool,

@@ -3,8 +3,27 @@
 use holdfast_core::center::quoted;
 use serde_json::{Map, Value};
 use toml_edit::{Item, Key, TableLike};
+use utoipa::openapi::{ObjectBuilder, OneOfBuilder, Ref, RefOr, Schema, Type};
+use utoipa::{PartialSchema, ToSchema};
 
 use crate::schema::Node;
+
+/// Describes a configuration value in OpenAPI documents.
+pub struct ConfigValue;
+
+impl ToSchema for ConfigValue {}
+
+impl PartialSchema for ConfigValue {
+    fn schema() -> RefOr<Schema> {
+        let of = |kind: Type| ObjectBuilder::new().schema_type(kind);
+        let table = of(Type::Object)
+            .additional_properties(Some(RefOr::<Schema>::from(Ref::from_schema_name(Self::name()))));
+        let kinds = [of(Type::String), of(Type::Number), of(Type::Boolean), of(Type::Array), table];
+        let any = kinds.into_iter().fold(OneOfBuilder::new(), |any, kind| any.item(kind));
+        let description = "A value of the configuration. `GET /v1/admin/config/schema` describes each key.";
+        Schema::OneOf(any.description(Some(description)).build()).into()
+    }
+}
 
 /// A table as a JSON object.
 pub fn of_table(table: &dyn TableLike) -> Value {

@@ -25,7 +25,7 @@ async fn init(directory: &Path, arguments: &[&str], password: &[u8]) -> Output {
 async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
     let scratch = tempfile::tempdir().expect("a directory");
     let arguments = ["Ann's center", "--admin", "ann.lee@example.com"];
-    let output = init(scratch.path(), &arguments, format!("\u{feff}{PASSWORD}\r\n").as_bytes()).await;
+    let output = init(scratch.path(), &arguments, format!("\u{feff}{PASSWORD}\r\n \r\n").as_bytes()).await;
     let (printed, directory) = (String::from_utf8_lossy(&output.stdout), scratch.path().join(arguments[0]));
     assert!(output.status.success() && printed.contains("http://127.0.0.1:7081/admin"), "{output:?}");
     for file in FILES {

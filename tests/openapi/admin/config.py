@@ -17,7 +17,7 @@ def tour(documents):
         edits = [
             {"section": "key", "name": "new", "create": True, "set": {"key_sha256": key["key_sha256"], "roles": ["admin"]}},
             {"section": "flow", "name": "night", "create": True, "toml": FLOW},
-            {"section": "service", "name": "sales", "set": {"keep": "30d"}},
+            {"section": "service", "name": "support", "set": {"keep": "30d"}},
         ]
         assert post("changes?dry_run=true", 1, edits=[{"section": "none"}])["errors"]
         assert post("changes", 1, edits=edits, note="Nights")["retention"]

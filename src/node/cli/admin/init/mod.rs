@@ -104,8 +104,9 @@ fn password(options: &Init) -> anyhow::Result<String> {
     let wrong = |why: String| Wrong(format!("--password-file {}: {why}", file.display()));
     let bytes = std::fs::read(file).map_err(|error| wrong(error.to_string()))?;
     let text = encoding::text(&bytes).map_err(|_| wrong("must be text; save it as UTF-8".to_owned()))?;
-    let password = text.trim_end_matches('\n');
-    if password.contains('\n') {
+    let mut lines = text.lines().filter(|line| !line.trim().is_empty());
+    let password = lines.next().unwrap_or_default();
+    if lines.next().is_some() {
         bail!(wrong("must have only one line".to_owned()));
     }
     Ok(password.to_owned())
