@@ -8,6 +8,7 @@ import http from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { Admin } from "../center/admin/support.mjs";
 import { ReportsPage } from "../reports/page.mjs";
 import { withSampleData } from "../reports/sample.mjs";
 import { withBrowser } from "../support/browser.mjs";
@@ -107,6 +108,16 @@ async function reports(page, node) {
   await shoot(page, "reports", { width: 1280, height: 840 });
 }
 
+async function adminConsole(page, node) {
+  const sue = await Admin.open(page, node.staff, "sue", PASSWORD);
+  await sue.edit("Queues", "support");
+  await sue.field("An offer rings for").fill("20");
+  await sue.field("Priority").fill("5");
+  await sue.checked();
+  await page.getByLabel("Note for the version history").fill("Support waits too long since the sale");
+  await shoot(page, "console", { width: 1440, height: 900 });
+}
+
 async function referencePages(page, node, token) {
   const { version } = (await (await fetch(`${node.public}/openapi.json`)).json()).info;
   await page.goto(node.staff);
@@ -147,6 +158,7 @@ try {
     await conversation(maria, ann);
     await deskAndWidget(person, node, maria, ann);
     await supervisorPages(new Supervisor(await person(), "Sue"), node, ann);
+    await adminConsole(await person(), node);
     await referencePages(await person(), node, admin.token);
     await withSampleData(binary, [], async (sample) => reports(await person(), sample));
   });

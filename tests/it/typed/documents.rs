@@ -48,9 +48,9 @@ async fn a_node_is_looked_at_as_its_runbook_says() {
 
 #[tokio::test]
 async fn the_first_contact_center_is_set_up_as_the_guide_says() {
-    let guide = include_str!("../../../docs/getting-started/first-contact-center.md");
+    let guide = include_str!("../../../docs/getting-started/text-files.md");
     let (before_start, after_start) =
-        guide.split_once("## 3. Start the node").expect("the guide has this step");
+        guide.split_once("## 2. Start the node").expect("the guide has this step");
     let desk = Desk::new();
     desk.follows(before_start, &[]).await;
     let center = std::fs::read_to_string(desk.folder().join("center.toml")).expect("the guide writes it");

@@ -24,6 +24,51 @@ export class Admin extends Agent {
     await this.page.getByRole("heading", { level: 1, name: title }).waitFor();
   }
 
+  /** Opens an entry of a section. */
+  async edit(section, name) {
+    await this.go(section);
+    await this.page.getByRole("table").getByRole("link", { name, exact: true }).click();
+    await this.form();
+  }
+
+  /** Adds an entry to the draft, and opens it. */
+  async create(section, name) {
+    await this.go(section);
+    await this.press("New");
+    await this.page.getByRole("dialog").getByRole("textbox").fill(name);
+    await this.press("Continue");
+    await this.form();
+  }
+
+  form() {
+    return this.page.locator(".admin-form, .admin-flow").waitFor();
+  }
+
+  /** An input of the open form. */
+  field(label) {
+    return this.page.locator(".admin-sheet").getByLabel(label, { exact: true });
+  }
+
+  /** Selects a checkbox of a list. */
+  select(group, name) {
+    return this.page.getByRole("group", { name: group, exact: true }).getByRole("checkbox", { name, exact: true }).check();
+  }
+
+  /** The panel of the pending change. */
+  change() {
+    return this.page.getByRole("complementary");
+  }
+
+  /** Waits until the server has accepted the draft. */
+  checked() {
+    return this.change().getByText("Checked by the server: no errors").waitFor();
+  }
+
+  async apply(version) {
+    await this.press(`Apply as version ${version}`);
+    await this.change().getByText(`Applied as version ${version}.`).waitFor();
+  }
+
   press(name) {
     return this.page.getByRole("button", { name, exact: true }).click();
   }

@@ -1,16 +1,27 @@
-/** The console's frame: sign-in, navigation and the open page. */
+/** The console's frame: sign-in, navigation, the open page and the pending change. */
 
 import { useEffect, useMemo } from "preact/hooks";
 import { asked } from "../../staff/address.ts";
 import { Frame, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
 import { isAdmin } from "../../staff/me.ts";
 import { Store } from "../../transport/index.ts";
+import { NewKeys, Panel } from "../change/Panel.tsx";
+import { Version, Versions } from "../change/Versions.tsx";
 import { tAdmin as t } from "../i18n.ts";
+import { activeVersion, followCenter, isReadOnly, isSingle, level, overview, schema, sectionSchema } from "../model/center.ts";
+import { Draft, DraftContext, useDraft } from "../model/draft.ts";
 import { PAGES } from "../pages.ts";
-import { Link } from "../parts/Link.tsx";
+import { go } from "../parts/Link.tsx";
+import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
+import { Entry } from "../sections/Entry.tsx";
+import { Home } from "../sections/Home.tsx";
+import { Integrations, useHealth } from "../sections/Integrations.tsx";
+import { List } from "../sections/List.tsx";
 import { Lazy } from "./Lazy.tsx";
+import { Navigation } from "./Navigation.tsx";
+import { RetentionBanner } from "./RetentionBanner.tsx";
 
 import "./shell.css";
 import "../parts/parts.css";
@@ -22,33 +33,83 @@ export function Console() {
 
 function SignedIn({ who }: { who: Me }) {
   const socket = useMemo(() => new StaffSocket(who, { store: new Store("sessionStorage", "holdfast.admin."), onFrame() {} }), []);
+  const draft = useMemo(() => new Draft(who.agent), []);
   useEffect(() => {
     socket.start();
     return () => socket.stop();
   }, []);
-  const page = PAGES.find(({ name }) => name === asked.value["page"]);
+  useEffect(() => (isAdmin.value ? followCenter() : undefined), [isAdmin.value]);
+  const isAllowed = isAdmin.value && overview.problem.value?.status !== 403;
   return (
-    <Frame page="admin" socket={socket}>
-      <main class="admin">
-        <nav class="admin-nav" aria-label={t("title")}>
-          <ul>
-            {PAGES.map(({ name, title }) => (
-              <li key={name}>
-                <Link to={{ page: name }} aria-current={name === page?.name ? "page" : undefined}>
-                  {t(title)}
-                </Link>
-              </li>
-            ))}
-          </ul>
-        </nav>
-        <div class="admin-work">
-          {isAdmin.value && page ? (
-            <Lazy key={page.name} page={page} />
-          ) : (
-            <Sheet title={t("title")}>{!isAdmin.value && <Notice kind="error">{t("notAdmin")}</Notice>}</Sheet>
-          )}
-        </div>
-      </main>
-    </Frame>
+    <DraftContext.Provider value={draft}>
+      <Frame page="admin" socket={socket} status={isAllowed && <Status />}>
+        {isAllowed && overview.data.value && schema.data.value ? (
+          <Main />
+        ) : (
+          <main class="admin denied">
+            <Sheet title={t("title")}>
+              {isAllowed ? (
+                <Loaded resource={overview.data.value ? schema : overview}>{() => null}</Loaded>
+              ) : (
+                <Notice kind="error">{t("notAdmin")}</Notice>
+              )}
+            </Sheet>
+          </main>
+        )}
+      </Frame>
+    </DraftContext.Provider>
   );
+}
+
+function Status() {
+  const count = useDraft().entries.value.length;
+  const showChange = () => {
+    if (!document.getElementById("change")) go({});
+    requestAnimationFrame(() => document.getElementById("change")?.focus());
+  };
+  if (!overview.data.value) return null;
+  return (
+    <>
+      {count > 0 && (
+        <button type="button" class="keys admin-pending" onClick={showChange}>
+          {t("status.pending", { count })}
+        </button>
+      )}
+      <span class="cut">
+        {t("status.version", { version: activeVersion.value })}
+        {isReadOnly.value && ` · ${t("status.readOnly")}`}
+      </span>
+    </>
+  );
+}
+
+function Main() {
+  const draft = useDraft();
+  useEffect(() => draft.start(), []);
+  useHealth();
+  return (
+    <main class="admin">
+      <Navigation />
+      <div class="admin-page">
+        {level.value >= 3 && <RetentionBanner />}
+        <div class="admin-work">
+          <Page />
+          {!asked.value["page"] && <Panel />}
+        </div>
+      </div>
+      <NewKeys />
+    </main>
+  );
+}
+
+function Page() {
+  const { page, version, section, name = "" } = asked.value;
+  const generation = useDraft().generation.value;
+  const lazy = PAGES.find((one) => one.name === page);
+  if (lazy) return <Lazy key={page} page={lazy} />;
+  if (page === "integrations") return <Integrations />;
+  if (page === "versions") return version ? <Version key={version} version={Number(version)} /> : <Versions />;
+  if (!section || !sectionSchema(section)["x-kind"]) return <Home />;
+  if (!name && !isSingle(section)) return <List key={section} section={section} />;
+  return <Entry key={`${section} ${name} ${generation}`} section={section} name={isSingle(section) ? "" : name} />;
 }

@@ -1,0 +1,70 @@
+/** What the console knows about the active configuration. */
+
+import { computed, signal } from "@preact/signals";
+import { callStaff } from "../../staff/index.ts";
+import { Resource } from "../../staff/requests.ts";
+import { Problem } from "../../transport/index.ts";
+import { poll } from "../parts/poll.ts";
+import type { Conflict, Graph } from "./api.ts";
+import type { EntryId, StoredEntry } from "./edits.ts";
+import { entryOf, type Schema } from "./schema.ts";
+import type { Values } from "./values.ts";
+
+/** How often the console asks whether someone else has applied a version. */
+const POLL_MS = 5000;
+/** A node needs seconds to parse and validate a configuration with thousands of agents. */
+export const TIMEOUT_MS = 60_000;
+
+export const overview = new Resource(() => callStaff("GET /v1/admin/config", { timeoutMs: TIMEOUT_MS }));
+export const schema = new Resource(async () => (await callStaff("GET /v1/admin/config/schema", {})) as Schema);
+
+const appliedHere = signal(0);
+export const activeVersion = computed(() => Math.max(appliedHere.value, overview.data.value?.version ?? 0));
+export const isReadOnly = computed(() => overview.data.value?.mode === "read-only");
+export const level = computed(() => overview.data.value?.level ?? 0);
+
+/** Records that this version exists, and reloads what depends on it. */
+export function noteVersion(version: number): void {
+  appliedHere.value = Math.max(appliedHere.peek(), version);
+  void overview.load();
+}
+
+/** Passes on a request's result. If its base was stale, the console learns the active version. */
+export const onActiveVersion = <T>(request: Promise<T>): Promise<T> =>
+  request.catch((problem) => {
+    if (problem instanceof Problem && problem.status === 412) noteVersion((problem.details as Conflict).version);
+    throw problem;
+  });
+
+/** Loads the overview and keeps it current. Returns a function that stops it. */
+export function followCenter(): () => void {
+  void schema.load();
+  void overview.load();
+  return poll(overview, POLL_MS);
+}
+
+export const sectionSchema = (section: string): Schema => schema.data.value?.properties?.[section] ?? {};
+export const isSingle = (section: string): boolean => sectionSchema(section)["x-kind"] === "table";
+export const entrySchema = (section: string): Schema => entryOf(sectionSchema(section));
+
+export const listEntries = (section: string, query: { q?: string; cursor?: string; limit?: number } = {}) =>
+  callStaff("GET /v1/admin/config/{section}", { path: { section }, query, timeoutMs: TIMEOUT_MS });
+
+export async function readEntry({ section, name }: EntryId): Promise<StoredEntry & { graph?: Graph }> {
+  if (!name) {
+    const { version, entries } = await listEntries(section);
+    return { section, name, version, base: entries[0]?.values as Values | undefined };
+  }
+  const version = activeVersion.peek();
+  try {
+    const entry = await callStaff("GET /v1/admin/config/{section}/{name}", { path: { section, name }, timeoutMs: TIMEOUT_MS });
+    const base = section === "flow" ? { toml: entry.toml } : (entry.values as Values);
+    return { section, name, version: entry.version, base, graph: entry.graph };
+  } catch (problem) {
+    if (problem instanceof Problem && problem.status === 404) return { section, name, version };
+    throw problem;
+  }
+}
+
+export const countOf = (section: string): number =>
+  overview.data.value?.sections.find(({ name }) => name === section)?.count ?? 0;

@@ -1,0 +1,107 @@
+/** Unapplied changes to entries: how they become the server's edits, and how they move to a newer version. Pure. */
+
+import type { Edit } from "./api.ts";
+import { hasSecret, type Schema, schemaAt } from "./schema.ts";
+import {
+  asTable,
+  changedPaths,
+  isFileReference,
+  isHidden,
+  isTable,
+  overlaps,
+  type Path,
+  same,
+  tomlKey,
+  type Value,
+  type Values,
+  valueAt,
+  withValueAt,
+} from "./values.ts";
+
+/** A single table, such as `mail`, has an empty name. */
+export interface EntryId {
+  section: string;
+  name: string;
+}
+
+/** An entry as a version has it. A flow has one value, `toml`. */
+export interface StoredEntry extends EntryId {
+  version: number;
+  /** Absent if the version has no such entry. */
+  base?: Values;
+}
+
+export interface EntryDraft extends StoredEntry {
+  /** Absent if the entry is to be deleted. */
+  values?: Values;
+  /** What someone else has changed too, until the admin has chosen a value. */
+  conflicts: Path[];
+}
+
+/** In a draft, this key of an agent holds a new password. The server hashes it. */
+export const PASSWORD = "password_hash";
+
+export const isSameEntry = (one: EntryId, other: EntryId): boolean => one.section === other.section && one.name === other.name;
+
+export const pathsOf = ({ base, values }: EntryDraft): Path[] => (values ? changedPaths(base ?? {}, values) : []);
+
+export function toEdit(draft: EntryDraft): Edit {
+  const { section, name, base, values } = draft;
+  const target = name ? { section, name } : { section };
+  if (!values) return { ...target, delete: true };
+  const edit: Edit = name && !base ? { ...target, create: true } : target;
+  if (section === "flow") return { ...edit, toml: String(values["toml"]) };
+  for (const path of pathsOf(draft)) {
+    const [key, value] = [tomlKey(path), valueAt(values, path)];
+    if (value === undefined) edit.unset = [...(edit.unset ?? []), key];
+    else if (section === "agent" && key === PASSWORD) edit.password = String(value);
+    else edit.set = { ...edit.set, [key]: value };
+  }
+  return edit;
+}
+
+/** Sets a draft's value at a path back to the stored one. */
+export function reverted(draft: EntryDraft, path: Path): EntryDraft {
+  return { ...draft, values: withValueAt(draft.values, path, valueAt(draft.base, path)) as Values | undefined };
+}
+
+/** The path, or its first part that is no table in `values` and so would be replaced. */
+function replacedPart(values: Values | undefined, path: Path): Path {
+  const isReplaced = (value: Value | undefined) => value !== undefined && !isTable(value);
+  const end = path.findIndex((_, index) => isReplaced(valueAt(values, path.slice(0, index + 1))));
+  return end < 0 ? path : path.slice(0, end + 1);
+}
+
+/**
+ * Repeats a draft's changes on a newer version of its entry. Secrets look alike in both, so `changedSecrets`
+ * names the keys of those that differ.
+ */
+export function rebased(draft: EntryDraft, newer: StoredEntry, changedSecrets: readonly string[]): EntryDraft {
+  const moved = { ...draft, version: newer.version, base: newer.base };
+  const isDeletedByOne = !draft.values || (draft.base && !newer.base);
+  if (isDeletedByOne) {
+    const isChanged = !same(draft.base, newer.base) || changedSecrets.length > 0;
+    return { ...moved, conflicts: isChanged ? [[]] : draft.conflicts };
+  }
+  let values: Value | undefined = newer.base ?? {};
+  const conflicts = new Map(draft.conflicts.map((path) => [tomlKey(path), path]));
+  for (const changed of pathsOf(draft)) {
+    const path = replacedPart(newer.base, changed);
+    const [before, theirs, mine] = [draft.base, newer.base, draft.values].map((root) => valueAt(root, path));
+    const isSecretChanged = changedSecrets.some((key) => overlaps(key, tomlKey(path)));
+    if ((isSecretChanged || !same(before, theirs)) && !same(theirs, mine)) conflicts.set(tomlKey(path), path);
+    values = withValueAt(values, path, mine);
+  }
+  return { ...moved, values: asTable(values), conflicts: [...conflicts.values()] };
+}
+
+/** The draft without the secrets that were typed into it, for browser storage. */
+export function withoutSecrets(draft: EntryDraft, entry: Schema): EntryDraft {
+  const isTyped = (secret: Value) => !isHidden(secret) && !isFileReference(secret);
+  const typed = pathsOf(draft).filter((path) => {
+    const value = valueAt(draft.values, path);
+    // A password that starts like a reference is still a password.
+    return tomlKey(path) === PASSWORD ? value !== undefined : hasSecret(schemaAt(entry, path), value, isTyped);
+  });
+  return typed.reduce(reverted, draft);
+}
