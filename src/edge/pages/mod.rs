@@ -9,12 +9,14 @@ mod tests;
 use std::sync::Arc;
 
 use axum::Router;
-use axum::http::{HeaderMap, HeaderValue, header};
+use axum::extract::State;
+use axum::http::{HeaderMap, HeaderValue, Uri, header};
 use axum::response::Response;
 use axum::routing::get;
 
 use self::files::File;
 use super::ApiState;
+use super::staff::admin::config::public_url;
 
 /// Any site may frame the customer's page: that is what `chat.js` does. Scripts and connections are its own only; pictures of structured
 /// messages may be anybody's.
@@ -42,9 +44,23 @@ pub fn staff(frame_ancestors: &[String]) -> Router<Arc<ApiState>> {
 fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<Arc<ApiState>> {
     files::of(folder).fold(Router::new(), |router, (address, file)| {
         let policy = policy(&address);
-        let handler = move |headers: HeaderMap| async move { answer(file, &headers, policy) };
+        let shows_widget = address == "/admin";
+        let handler = move |State(shared): State<Arc<ApiState>>, uri: Uri, headers: HeaderMap| async move {
+            let widget = shows_widget.then(|| public_url(&shared, &uri, &headers)).flatten();
+            let policy = widget.and_then(|url| allow_frame(&policy, &url)).unwrap_or(policy);
+            answer(file, &headers, policy)
+        };
         router.route(&address, get(handler))
     })
+}
+
+/// Lets a page frame the origin of `url`. `None` if a policy cannot name that origin.
+fn allow_frame(policy: &HeaderValue, url: &str) -> Option<HeaderValue> {
+    let url: Uri = url.parse().ok()?;
+    let is_plain =
+        |host: &&str| host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-:".contains(&byte));
+    let host = Some(url.authority()?.as_str()).filter(is_plain)?;
+    HeaderValue::try_from(format!("{}; frame-src {}://{host}", policy.to_str().ok()?, url.scheme_str()?)).ok()
 }
 
 fn answer(file: &'static File, asked: &HeaderMap, policy: HeaderValue) -> Response {

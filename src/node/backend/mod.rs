@@ -108,7 +108,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
-    shared.console.set_mode(settings.admin.console);
+    configure_console(settings, &shared.console);
     if settings.search.index {
         shared.indexes.set_local(start_indexer(settings, &*router));
     }
@@ -145,6 +145,16 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         drain: Box::new(move || drain(shared, stop, deadline)),
         close,
     })
+}
+
+fn configure_console(settings: &Settings, console: &edge::staff::admin::config::Console) {
+    let listen = &settings.listen;
+    console.set_mode(settings.admin.console);
+    console.set_listeners(edge::staff::admin::config::Listeners {
+        public: listen.public.address,
+        public_tls: listen.public.tls_certificate.is_some(),
+        staff_port: listen.staff.address.port(),
+    });
 }
 
 fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {

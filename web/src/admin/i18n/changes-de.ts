@@ -99,6 +99,7 @@ export default {
 
   "widget.title": "Chat-Widget",
   "widget.explain": "Fügen Sie diese Zeile in jede Seite Ihrer Website ein, die den Chat anbieten soll.",
+  "widget.noPublicUrl": "Legen Sie die öffentliche URL fest, um den Widget-Code für Ihre Website zu erhalten",
   "widget.snippet": "Widget-Code",
   "widget.preview": "Live-Vorschau",
   "widget.open": "In neuem Tab öffnen",

@@ -97,6 +97,7 @@ export default {
 
   "widget.title": "Chat widget",
   "widget.explain": "Paste this line into each page of your website that should offer the chat.",
+  "widget.noPublicUrl": "Set the public URL to get the widget snippet for your website",
   "widget.snippet": "Widget snippet",
   "widget.preview": "Live preview",
   "widget.open": "Open in a new tab",

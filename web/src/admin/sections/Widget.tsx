@@ -5,13 +5,20 @@ import { Button, ExternalIcon, EyeIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { activeVersion, overview } from "../model/center.ts";
 import { Copyable } from "../parts/Copy.tsx";
+import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
 
 export function Widget({ service }: { service: string }) {
   const isShown = useSignal(false);
   const isBlocked = useSignal(false);
   const publicUrl = overview.data.value?.public_url;
-  if (!publicUrl) return null;
+  if (!publicUrl) {
+    return (
+      <Notice>
+        <Link to={{ section: "messaging" }}>{t("widget.noPublicUrl")}</Link>
+      </Notice>
+    );
+  }
   const page = `${publicUrl}/chat?${new URLSearchParams({ service })}`;
   const toggle = () => {
     // The page's policy names the public URL that was configured when the page was loaded.

@@ -4,13 +4,13 @@ use std::sync::LazyLock;
 
 use axum::Json;
 use axum::extract::Path;
-use axum::http::header;
+use axum::http::{HeaderMap, Uri, header};
 use axum::response::IntoResponse;
 use holdfast_editor::{ConfigValue, EntryDetail, EntryPage, SectionSummary};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{ConsoleMode, Versions};
+use super::{ConsoleMode, Versions, public_url};
 use crate::edge::http::Params;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::center_schema::center_schema;
@@ -31,7 +31,7 @@ struct ConfigOverview {
     level: u32,
     /// This node's setting `admin.console`.
     mode: ConsoleMode,
-    /// `messaging.public_url`, from the configuration or the node's settings.
+    /// `messaging.public_url`, or else the public listener's URL. Absent if neither is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     public_url: Option<String>,
@@ -43,6 +43,8 @@ struct ConfigOverview {
 async fn get_config_overview(
     shared: SharedState,
     router: StaffBackend,
+    uri: Uri,
+    headers: HeaderMap,
 ) -> Result<Json<ConfigOverview>, Problem> {
     let (version, snapshot) = Versions { shared: &shared, router: router.as_ref() }.active().await?;
     let center = router.center();
@@ -50,7 +52,7 @@ async fn get_config_overview(
         version,
         level: center.level,
         mode: shared.console.mode(),
-        public_url: center.messaging.as_ref().map(|messaging| messaging.public_url.clone()),
+        public_url: public_url(&shared, &uri, &headers),
         sections: snapshot.sections(),
     }))
 }

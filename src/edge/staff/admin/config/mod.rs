@@ -4,6 +4,7 @@
 mod changes;
 mod entries;
 mod history;
+mod public_url;
 mod submit;
 
 use std::collections::VecDeque;
@@ -19,6 +20,7 @@ use tokio::sync::Semaphore;
 use utoipa::ToSchema;
 
 pub use self::changes::{BaseVersion, RetentionEstimates, ops_routes};
+pub use self::public_url::{Listeners, public_url};
 pub use self::submit::{ConfigError, Outcome, Submission, submit};
 use crate::edge::ApiState;
 use crate::edge::resource::{Routes, SharedState};
@@ -51,6 +53,7 @@ pub enum ConsoleMode {
 /// A node's state for the configuration routes.
 pub struct Console {
     mode: OnceLock<ConsoleMode>,
+    listeners: OnceLock<Listeners>,
     /// The most recently used first.
     snapshots: Mutex<VecDeque<(u64, Arc<Snapshot>)>>,
     /// Held while a version is read, so that concurrent requests parse it once.
@@ -63,6 +66,7 @@ impl Default for Console {
     fn default() -> Self {
         Self {
             mode: OnceLock::new(),
+            listeners: OnceLock::new(),
             snapshots: Mutex::default(),
             reading: tokio::sync::Mutex::default(),
             running: Arc::new(Semaphore::new(JOBS_RUNNING)),
@@ -75,6 +79,11 @@ impl Console {
     /// Takes the setting `admin.console`, before the listeners start.
     pub fn set_mode(&self, mode: ConsoleMode) {
         self.mode.get_or_init(|| mode);
+    }
+
+    /// Takes the addresses from which the default public URL is derived.
+    pub fn set_listeners(&self, listeners: Listeners) {
+        self.listeners.get_or_init(|| listeners);
     }
 
     /// The setting `admin.console`.
