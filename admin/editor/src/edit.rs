@@ -50,8 +50,13 @@ pub struct Edit {
     /// All steps of a flow.
     pub toml: Option<String>,
     /// An agent's new password, which the server hashes into `password_hash`.
-    #[serde(skip_serializing)]
+    #[serde(skip_serializing_if = "always")]
     pub password: Option<String>,
+}
+
+/// `skip_serializing` would also remove a field from the OpenAPI document.
+const fn always<T>(_: &T) -> bool {
+    true
 }
 
 /// An error or a warning.

@@ -49,7 +49,7 @@ function SignedIn({ who }: { who: Me }) {
           <main class="admin denied">
             <Sheet title={t("title")}>
               {isAllowed ? (
-                <Loaded resource={overview.data.value ? schema : overview}>{() => null}</Loaded>
+                <Loaded<unknown> resource={overview.data.value ? schema : overview}>{() => null}</Loaded>
               ) : (
                 <Notice kind="error">{t("notAdmin")}</Notice>
               )}
