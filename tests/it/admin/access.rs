@@ -34,7 +34,7 @@ fn supervisor_key() -> String {
 #[tokio::test]
 async fn every_admin_operation_rejects_everyone_but_admins() {
     let accounts = [account("sam", "supervisor", "demo"), account("ada", "admin", "other"), supervisor_key()];
-    let node = start(&format!("[unit.other]\n{}", accounts.concat())).await;
+    let node = start(&format!("[unit.other]\ntitle = \"Other\"\n{}", accounts.concat())).await;
     let callers = [
         ("an unknown key", "hk_0000".to_owned(), 401),
         ("a customer", Customer::create(&node, "support").await.token, 401),

@@ -83,12 +83,15 @@ async fn reads_and_blocks(node: &Node) {
     let session = Customer::create_with(node, &body).await.session;
     let (sue, ann) = (Agent::sign_in(node, "sue").await, Agent::sign_in(node, "ann").await);
     let get = async |who: &Agent, path: String| who.ask("GET", &path).send().await;
-    until("the contact", || async {
-        let found = get(&sue, format!("/v1/contacts?q={CANARY}@example.com")).await;
-        found.text.contains(&session).then_some(())
+    let contact = until("the conversation's contact", || async {
+        let found = get(&sue, format!("/v1/contacts?q={CANARY}@example.com")).await.good();
+        let contact = found["contacts"][0]["contact_id"].as_str()?.to_owned();
+        let records = get(&sue, format!("/v1/records?contact_id={contact}")).await;
+        records.text.contains(&session).then_some(contact)
     })
     .await;
     get(&sue, format!("/v1/contacts/{session}")).await.good();
+    assert_eq!(summary(node, &format!("object={contact}")).await, ["agent:sue contact_read done"]);
     for _ in 0..2 {
         get(&sue, format!("/v1/sessions/{session}/events")).await.good();
     }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
+use holdfast_audit::{Class, Outcome};
 
 use super::errors::{problem, unavailable};
 use crate::center::{Center, StaffRole, meant};
@@ -130,7 +131,15 @@ impl ContactUser {
             self.check_through(params, &[&contact]).await?;
             Ok(contact)
         };
-        self.audited("contact_read", id, outcome.await)
+        let outcome: Result<Contact, Problem> = outcome.await;
+        let mut event = self.staff.event("contact_read").object(id);
+        self.shared.audit(self.staff.name(), event.action, id.to_string(), outcome.is_ok());
+        // The request may name a conversation or a merged contact, and auditors search by the contact's own id.
+        if let Some(own) = outcome.as_ref().ok().map(Contact::id).filter(|own| *own != id) {
+            event = event.detail(format!("contact {own}"));
+        }
+        self.shared.audit_entry(Class::Access, &event, Outcome::of(outcome.is_ok()));
+        outcome
     }
 
     /// A contact that the caller may change.
