@@ -122,8 +122,8 @@ pub(crate) fn append(certificates: &mut Vec<String>, certificate: &str) {
     }
 }
 
-/// Verifies a certificate, given as a JWS or as the API's response, and returns its statement. Whitespace in a
-/// JWS is ignored, because email programs wrap long lines.
+/// Verifies a certificate, given as a JWS or as the API's response, and returns its statement. Whitespace in
+/// a JWS is ignored, because email programs wrap long lines.
 pub fn verify(certificate: &str, public_key: &str) -> Result<Statement, VerifyError> {
     let key = parse_key(public_key).ok_or(VerifyError::InvalidKey)?;
     let jws = match serde_json::from_str::<ErasureCertificate>(certificate) {

@@ -1,5 +1,5 @@
-//! The file of `holdfast erasure export`: JSON Lines with a header, then the holds, then the requests. A file is
-//! accepted only as a whole, because a lost hold would let a replay delete what it protects.
+//! The file of `holdfast erasure export`: JSON Lines with a header, then the holds, then the requests. A file
+//! is accepted only as a whole, because a lost hold would let a replay delete what it protects.
 
 use serde::{Deserialize, Serialize};
 

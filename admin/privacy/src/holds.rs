@@ -164,7 +164,8 @@ impl Privacy {
         self.find_head(session).await?.ok_or(PrivacyError::NoSession)
     }
 
-    /// A conversation's head or stub. The head of a new conversation is stored a moment after its first event.
+    /// A conversation's head or stub. The head of a new conversation is stored a moment after its first
+    /// event.
     pub(crate) async fn find_head(&self, session: SessionId) -> Result<Option<Head>> {
         let reader = self.contacts();
         if let Some(head) = reader.head(session).await? {
@@ -241,7 +242,8 @@ impl Coverage<'_> {
         }
     }
 
-    /// The lack of a link proves nothing until the backfill has finished, and it may have added one meanwhile.
+    /// The lack of a link proves nothing until the backfill has finished, and it may have added one
+    /// meanwhile.
     async fn unlinked_contact(self, session: SessionId, head: Option<&Head>) -> Result<Option<ContactId>> {
         self.privacy.require_backfill().await?;
         let link = self.privacy.contacts().link(session).await?;

@@ -130,21 +130,27 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
 
 async fn certificates_verify_unless_altered(node: &Node, request: &str) {
     let response = get(&key(node), &format!("{request}/certificate")).await;
-    let (jws, earlier) =
-        (response["certificate"].as_str().unwrap(), response["earlier"][0].as_str().unwrap());
+    let (jws, earlier) = (
+        response["certificate"].as_str().expect("a string"),
+        response["earlier"][0].as_str().expect("a string"),
+    );
     let public_key = get(&key(node), "/v1/admin/erasure-key").await;
     let mut validation = Validation::new(Algorithm::EdDSA);
     validation.required_spec_claims.clear();
-    let jwk = DecodingKey::from_jwk(&serde_json::from_value(public_key.clone()).unwrap()).unwrap();
-    let statement = jsonwebtoken::decode::<Value>(jws, &jwk, &validation).unwrap().claims;
+    let jwk =
+        DecodingKey::from_jwk(&serde_json::from_value(public_key.clone()).expect("a JWK")).expect("a key");
+    let statement = jsonwebtoken::decode::<Value>(jws, &jwk, &validation).expect("a valid signature").claims;
     assert_eq!((&statement["conversations"], &statement["search_pending"]), (&json!(3), &json!([])));
 
     // The earlier statement under the later signature.
-    let altered = format!("{}.{}", earlier.rsplit_once('.').unwrap().0, jws.rsplit_once('.').unwrap().1);
-    for (name, text) in
-        [("good.jws", jws), ("altered.jws", &altered), ("key.pem", public_key["pem"].as_str().unwrap())]
-    {
-        std::fs::write(node.scratch().join(name), text).unwrap();
+    let altered =
+        format!("{}.{}", earlier.rsplit_once('.').expect("a JWS").0, jws.rsplit_once('.').expect("a JWS").1);
+    for (name, text) in [
+        ("good.jws", jws),
+        ("altered.jws", &altered),
+        ("key.pem", public_key["pem"].as_str().expect("a string")),
+    ] {
+        std::fs::write(node.scratch().join(name), text).expect("written");
     }
     for (arguments, code, expected) in [
         ("good.jws --public-key key.pem", 0, "\"status\": \"complete\""),
@@ -181,7 +187,7 @@ async fn bad_requests_are_explained(node: &Node, erased: &str) {
     }
     assert_eq!(admin(node, "GET", "/v1/admin/erasures/1").send().await.code(), "no_erasure");
     assert_eq!(admin(node, "DELETE", "/v1/admin/holds/1").send().await.code(), "no_hold");
-    assert_eq!(get(&key(node), "/v1/admin/erasures").await["erasures"].as_array().unwrap().len(), 2);
+    assert_eq!(get(&key(node), "/v1/admin/erasures").await["erasures"].as_array().expect("a list").len(), 2);
     assert!(!json!(audit_entries(node, "").await).to_string().contains("numbat"));
 }
 
@@ -204,7 +210,7 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
     std::fs::rename(backup, node.data()).unwrap();
     node.start_again().await;
     let saved = std::fs::read_to_string(node.scratch().join("saved.jsonl")).unwrap();
-    std::fs::write(node.scratch().join("cut.jsonl"), &saved[..saved.len() - 50]).unwrap();
+    std::fs::write(node.scratch().join("cut.jsonl"), &saved[..saved.len() - 50]).expect("written");
     let (status, output) = run(&node, "erasure replay cut.jsonl").await;
     assert!(
         status == Some(2) && output.contains("line 3") && output.contains("nothing was replayed"),
@@ -226,7 +232,8 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
 async fn shorten_retention(node: &Node, privacy: &str) {
     let text =
         crate::support::node::center().replace("[service.support]\n", "[service.support]\nkeep = \"1s\"\n");
-    std::fs::write(node.scratch().join("short.toml"), format!("{text}\n[privacy]\n{privacy}")).unwrap();
+    std::fs::write(node.scratch().join("short.toml"), format!("{text}\n[privacy]\n{privacy}"))
+        .expect("written");
     let (status, output) = run(node, "apply short.toml").await;
     assert_eq!(status, Some(0), "{output}");
 }

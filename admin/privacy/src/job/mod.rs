@@ -1,5 +1,5 @@
-//! The maintenance job, which is the only caller of the operations that erase. It may be dropped at any await;
-//! its successor finds everything that it needs in the store.
+//! The maintenance job, which is the only caller of the operations that erase. It may be dropped at any
+//! await; its successor finds everything that it needs in the store.
 //!
 //! | Module | Purpose |
 //! |---|---|

@@ -50,7 +50,8 @@ impl<'a> Walk<'a> {
         Self { job, held: 0, failed: 0, kept: 0 }
     }
 
-    /// Applies one rule. A failure is counted and logged, so that it does not keep the other rules from running.
+    /// Applies one rule. A failure is counted and logged, so that it does not keep the other rules from
+    /// running.
     pub async fn expire(&mut self, scope: &Scope) {
         if let Err(error) = self.try_expire(scope).await {
             self.fail(&error);
@@ -77,7 +78,8 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Counts the verdicts, and erases what has expired. Agents' days stop at a failure, which would leave a gap.
+    /// Counts the verdicts, and erases what has expired. Agents' days stop at a failure, which would leave a
+    /// gap.
     async fn apply(&mut self, scope: &Scope, verdicts: Vec<Result<Verdict>>) -> Result<()> {
         let mut expired = Vec::new();
         for verdict in verdicts {
@@ -250,7 +252,8 @@ impl Job {
         Ok(Verdict::Expired((subject, cutoff.moved(-1))))
     }
 
-    /// An agent's days that ended before the cutoff, except the newest archived one: the next day starts from it.
+    /// An agent's days that ended before the cutoff, except the newest archived one: the next day starts from
+    /// it.
     async fn expired_days(&self, agent: &AgentId, cutoff: Time) -> Result<Vec<Expired>> {
         let (mut run, mut days) = (self.first_unerased_day(agent).await?, Vec::new());
         let mut proof = self.day_proof(agent, run).await?;

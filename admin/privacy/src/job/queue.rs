@@ -79,16 +79,12 @@ impl Job {
     pub(super) async fn run_requests(&self) {
         let (mut queue, mut retry) = (Queue::default(), Retry::default());
         loop {
-            match self.round(&mut queue).await {
-                Ok(count) => {
-                    retry = Retry::default();
-                    self.sleep(if count == ROUND { Duration::ZERO } else { TICK }).await;
-                }
-                Err(error) => {
-                    retry = retry.after_failure(self.clock(), "erasure", &error);
-                    self.sleep(retry.pause).await;
-                }
-            }
+            retry = match self.round(&mut queue).await {
+                Ok(ROUND) => continue,
+                Ok(_) => Retry::default(),
+                Err(error) => retry.after_failure(self.clock(), "erasure", &error),
+            };
+            self.sleep(retry.pause.max(TICK)).await;
         }
     }
 

@@ -1,5 +1,5 @@
-//! Runs one request. A run starts from what is stored, so the first run, a resumption, a replay and the recheck
-//! are the same work.
+//! Runs one request. A run starts from what is stored, so the first run, a resumption, a replay and the
+//! recheck are the same work.
 
 use holdfast_core::center::write_duration;
 use holdfast_core::contact::{Contact, EntryId};
@@ -105,8 +105,8 @@ impl Job {
         self.update_run(request, note).await
     }
 
-    /// Changes the request unless it was certified after this run read it. A run on an evicted node must not undo
-    /// its successor's result.
+    /// Changes the request unless it was certified after this run read it. A run on an evicted node must not
+    /// undo its successor's result.
     async fn update_run(&self, seen: &Request, change: impl Fn(&mut Request)) -> Result<Request> {
         let change = move |stored: Option<Request>| {
             let mut request = stored

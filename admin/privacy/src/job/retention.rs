@@ -78,8 +78,8 @@ impl Job {
         Ok((state, rules))
     }
 
-    /// The time before which the scope's data has expired; `None` if none may be deleted now. A pass asks before
-    /// every batch, so a longer period or a pause stops it at once.
+    /// The time before which the scope's data has expired; `None` if none may be deleted now. A pass asks
+    /// before every batch, so a longer period or a pause stops it at once.
     pub(super) async fn current_cutoff(&self, scope: &Scope) -> Result<Option<Time>> {
         let (state, rules) = self.follow_rules().await?;
         let (center, now) = (self.privacy.source.center(), self.privacy.now());

@@ -132,8 +132,9 @@ impl Privacy {
         Ok((&stored).into())
     }
 
-    /// Stores a request unless one with its id exists, and returns the stored one. Its entry in the `state` row
-    /// is reserved first, so the job finds the request even if the caller dies before [`Self::ensure_open`].
+    /// Stores a request unless one with its id exists, and returns the stored one. Its entry in the `state`
+    /// row is reserved first, so the job finds the request even if the caller dies before
+    /// [`Self::ensure_open`].
     async fn store_request(&self, request: Request, sessions: Vec<SessionId>) -> Result<Request> {
         self.reserve(request.id).await?;
         self.insert(request.list_key(), &SessionList { sessions }).await?;
@@ -156,7 +157,8 @@ impl Privacy {
         self.update_state(reserve).await.map(drop)
     }
 
-    /// Has the job start on a running request at once. It may exceed the limit, which applies to reservations.
+    /// Has the job start on a running request at once. It may exceed the limit, which applies to
+    /// reservations.
     async fn ensure_open(&self, request: &Request) -> Result<()> {
         let entry = self.open_request(request.id);
         let open = |state: &mut State| {

@@ -86,7 +86,8 @@ impl Privacy {
         })
     }
 
-    /// An excluded id that is not in the list is an error: if it is mistyped, the intended one would be erased.
+    /// An excluded id that is not in the list is an error: if it is mistyped, the intended one would be
+    /// erased.
     pub(super) async fn select(&self, target: RequestTarget, excluded: &[SessionId]) -> Result<Selection> {
         let (contacts, mut candidates) = match target {
             RequestTarget::Session { session } => (Vec::new(), self.thread(session).await?),
@@ -139,8 +140,9 @@ impl Privacy {
                 if visited.len() > CONVERSATIONS_MAX {
                     return Err(TOO_LARGE);
                 }
-                if self.marker(next).await?.is_none() {
-                    let Some(head) = self.find_head(next).await? else { break };
+                let is_erased = self.marker(next).await?.is_some();
+                let Some(head) = self.find_head(next).await? else { break };
+                if !is_erased {
                     let is_verified = reader.link(next).await?.is_some_and(|link| link.verified);
                     found.insert(next, Candidate { head, is_verified, is_excluded: false });
                 }

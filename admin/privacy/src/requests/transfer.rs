@@ -79,11 +79,7 @@ impl Privacy {
     pub async fn restore(&self, record: &PrivacyRecord, mode: Restore) -> Result<Restored> {
         self.require_level()?;
         match parse(record)? {
-            Parsed::Hold(hold) => {
-                let is_known = self.state().await?.holds.iter().any(|known| known.id == hold.id);
-                self.add_hold(&hold).await?;
-                Ok(if is_known { Restored::Unchanged } else { Restored::Added })
-            }
+            Parsed::Hold(hold) => self.restore_hold(&hold).await,
             Parsed::Request(request, sessions) => self.restore_request(*request, sessions, mode).await,
         }
     }
@@ -101,6 +97,18 @@ impl Privacy {
             self.restore_request(request, sessions.to_vec(), Restore::Move).await?;
         }
         Ok(())
+    }
+
+    async fn restore_hold(&self, hold: &Hold) -> Result<Restored> {
+        match self.state().await?.holds.iter().find(|known| known.id == hold.id) {
+            None => self.add_hold(hold).await.map(|_| Restored::Added),
+            Some(known) if known.target == hold.target => Ok(Restored::Unchanged),
+            Some(_) => {
+                let problem =
+                    format!("{} belongs to an active hold on something else; release it first", hold.id);
+                Err(PrivacyError::invalid("id", problem))
+            }
+        }
     }
 
     async fn restore_request(

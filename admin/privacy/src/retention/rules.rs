@@ -68,8 +68,8 @@ pub fn with_configured(mut stored: Rules, center: &Center) -> Rules {
 }
 
 impl Rule {
-    /// The rule under this configuration. A longer period applies at once; a new or shorter one waits, and also
-    /// while the clock is not trusted. A configuration older than the rule changes nothing.
+    /// The rule under this configuration. A longer period applies at once; a new or shorter one waits, and
+    /// also while the clock is not trusted. A configuration older than the rule changes nothing.
     pub fn following(&self, scope: &Scope, center: &Center, now: Time, is_paused: bool) -> Self {
         let (keep, pending) = match configured(center, scope) {
             _ if center.version < self.config => return self.clone(),

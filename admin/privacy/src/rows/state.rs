@@ -111,7 +111,8 @@ pub struct BatchEntry {
 pub struct OpenRequest {
     #[store(1)]
     pub id: EntryId,
-    /// A random number that changes whenever the request is opened again. The job closes only what it has read.
+    /// A random number that changes whenever the request is opened again. The job closes only what it has
+    /// read.
     #[store(2)]
     pub ticket: u64,
     /// Whether the request's rows may not be written yet.

@@ -1,11 +1,19 @@
-//! Tests of holds, erasure requests and retention, on real shards with a store in memory and a simulated clock.
+//! Tests of holds, erasure requests and retention, on real shards with a simulated clock.
 
+#[cfg(test)]
 mod certificates;
+#[cfg(test)]
 mod holds;
+#[cfg(test)]
 mod races;
+#[cfg(test)]
 mod replay;
+#[cfg(test)]
 mod requests;
+#[cfg(test)]
 mod retention;
+#[cfg(test)]
 #[path = "../../../../reports/statistics/tests/statistics/maintenance/store.rs"]
 pub mod store;
+#[cfg(test)]
 mod world;

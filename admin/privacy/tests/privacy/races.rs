@@ -1,5 +1,5 @@
-//! Jobs are dropped or evicted at random moments, on a slow store that loses requests and responses, while holds
-//! race against their batches.
+//! Jobs are dropped or evicted at random moments, on a slow store that loses requests and responses, while
+//! holds race against their batches.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -27,7 +27,8 @@ use super::world::{World, by, center, contact_hold, of_contact, service_hold, se
 
 const SEEDS: u8 = 50;
 
-/// A node's view of the store: every call takes a while, and one in 40 fails, before or after it takes effect.
+/// A node's view of the store: every call takes a while, and one in 40 fails, before or after it takes
+/// effect.
 #[derive(Clone)]
 struct Flaky {
     source: Arc<dyn JournalSource>,

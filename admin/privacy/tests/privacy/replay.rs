@@ -46,6 +46,9 @@ async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
     assert!(!world.has_contact(contact).await);
     assert_eq!(world.privacy.certificate(&id).await.unwrap().earlier, [original]);
 
+    let mut conflicting = records[0].clone();
+    conflicting.hold.as_mut().unwrap().session = Some(other.to_string());
+    assert!(world.privacy.restore(&conflicting, Restore::Replay).await.is_err());
     assert_eq!(restore(&world, &records, Restore::Move).await, [Restored::Unchanged; 2]);
     assert_eq!(restore(&world, &records, Restore::Replay).await, [Restored::Unchanged, Restored::Repeated]);
     assert_eq!(world.reaches(&id, Partial).await, replayed);

@@ -34,8 +34,9 @@ impl Finalizer {
         (Self { requests, runtime }, receiver)
     }
 
-    /// Has the task store the rows of archived journals, even if the feed or the backfill has not reached them.
-    /// Returns those whose rows are stored, or that have none because they do not count or cannot be read.
+    /// Has the task store the rows of archived journals, even if the feed or the backfill has not reached
+    /// them. Returns those whose rows are stored, or that have none because they do not count or cannot be
+    /// read.
     pub async fn finalize(self, journals: Vec<JournalId>) -> BTreeSet<JournalId> {
         let (response, finalized) = oneshot::channel();
         if journals.is_empty() || self.requests.try_send(Request { journals, response }).is_err() {

@@ -26,16 +26,16 @@ const POLL: Duration = Duration::from_millis(250);
 const POLLS_MAX: u32 = 1_200;
 
 const EXPORT_HELP: &str = "\
-Run it after every erasure or hold, or at least daily, and keep the file apart from your backups. It contains ids,
-case references and certificates, but no chat text or contact details.
+Run it after every erasure or hold, or at least daily, and keep the file apart from your backups. It contains
+ids, case references and certificates, but no chat text or contact details.
 
 Examples:
   holdfast erasure export erasures.jsonl
   holdfast erasure export | gzip > erasures.jsonl.gz";
 
 const REPLAY_HELP: &str = "\
-Run it right after restoring a backup, before you admit users. It restores the holds, repeats every request and
-waits for them. Running it twice is safe.
+Run it right after restoring a backup, before you admit users. It restores the holds, repeats every request
+and waits for them. Running it twice is safe.
 
 Example:
   holdfast erasure replay erasures.jsonl";

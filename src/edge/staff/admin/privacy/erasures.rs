@@ -98,7 +98,8 @@ async fn get_erasure(
 
 /// Get the certificates of an erasure request
 #[utoipa::path(get, path = "/v1/admin/erasures/{erasure}/certificate", tag = "admin",
-    responses((status = 200, body = ErasureCertificate), (status = 404, description = "no_erasure, no_certificate"),
+    responses((status = 200, body = ErasureCertificate),
+        (status = 404, description = "no_erasure, no_certificate"),
         (status = 409, description = "level_too_low")))]
 async fn get_erasure_certificate(
     shared: SharedState,
@@ -110,7 +111,8 @@ async fn get_erasure_certificate(
 }
 
 /// Get the public key that verifies erasure certificates
-#[utoipa::path(get, path = "/v1/admin/erasure-key", tag = "admin", responses((status = 200, body = ErasureKey)))]
+#[utoipa::path(get, path = "/v1/admin/erasure-key", tag = "admin",
+    responses((status = 200, body = ErasureKey)))]
 async fn get_erasure_key(router: StaffBackend) -> Json<ErasureKey> {
     Json(privacy(router.as_ref()).public_key())
 }
@@ -140,7 +142,8 @@ async fn export_erasures(
 ///
 /// `holdfast erasure replay` calls this for each line of an export, holds first. A retry is safe.
 #[utoipa::path(post, path = "/v1/admin/erasure-replay", tag = "admin", request_body = PrivacyRecord,
-    responses((status = 200, body = Replayed), (status = 409, description = "level_too_low, message_id_reused"),
+    responses((status = 200, body = Replayed),
+        (status = 409, description = "level_too_low, message_id_reused"),
         (status = 422, description = "malformed_field"), (status = 429, description = "too_many")))]
 async fn replay_erasure(
     shared: SharedState,

@@ -30,8 +30,10 @@ async fn list_holds(shared: SharedState, router: StaffBackend) -> Result<Json<Le
 ///
 /// Protects a conversation, a contact or a service from retention, erasure and redaction. Check
 /// `already_erasing`: the hold came too late for what it lists.
-#[utoipa::path(post, path = "/v1/admin/holds", tag = "admin", request_body = NewLegalHold, params(IdempotencyKey),
-    responses((status = 201, body = PlacedHold), (status = 404, description = "no_session, no_contact, no_service"),
+#[utoipa::path(post, path = "/v1/admin/holds", tag = "admin", request_body = NewLegalHold,
+    params(IdempotencyKey),
+    responses((status = 201, body = PlacedHold),
+        (status = 404, description = "no_session, no_contact, no_service"),
         (status = 409, description = "level_too_low, message_id_reused"),
         (status = 410, description = "session_erased"), (status = 422, description = "malformed_field"),
         (status = 429, description = "too_many")))]
@@ -58,7 +60,8 @@ async fn place_hold(
 ///
 /// Erasure requests and retention then delete what only this hold protected.
 #[utoipa::path(delete, path = "/v1/admin/holds/{hold}", tag = "admin",
-    responses((status = 204), (status = 404, description = "no_hold"), (status = 409, description = "level_too_low")))]
+    responses((status = 204), (status = 404, description = "no_hold"),
+        (status = 409, description = "level_too_low")))]
 async fn release_hold(
     shared: SharedState,
     router: StaffBackend,

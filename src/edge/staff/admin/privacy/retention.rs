@@ -25,8 +25,8 @@ async fn get_retention(shared: SharedState, router: StaffBackend) -> Result<Json
 
 /// Start a retention pass now
 ///
-/// It applies only the periods that are in effect, and has finished when `pass_requested` is false again. A retry
-/// is safe.
+/// It applies only the periods that are in effect, and has finished when `pass_requested` is false again. A
+/// retry is safe.
 #[utoipa::path(post, path = "/v1/admin/retention/passes", tag = "admin",
     responses((status = 202, body = RetentionStatus), (status = 409, description = "level_too_low")))]
 async fn start_retention_pass(
@@ -42,9 +42,10 @@ async fn start_retention_pass(
 
 /// Confirm the date after a clock jump
 ///
-/// Retention pauses when the clock is more than seven days ahead of its last activity. This resumes it. A retry
-/// is safe.
-#[utoipa::path(post, path = "/v1/admin/retention/confirm-date", tag = "admin", request_body = DateConfirmation,
+/// Retention pauses when the clock is more than seven days ahead of its last activity. This resumes it. A
+/// retry is safe.
+#[utoipa::path(post, path = "/v1/admin/retention/confirm-date", tag = "admin",
+    request_body = DateConfirmation,
     responses((status = 200, body = RetentionStatus), (status = 409, description = "level_too_low"),
         (status = 422, description = "malformed_field")))]
 async fn confirm_retention_date(
