@@ -7,7 +7,7 @@ import { writeFile } from "node:fs/promises";
 import http from "node:http";
 import { look, withBrowser } from "../../support/browser.mjs";
 import { Cluster, listen, SHOP } from "../../support/cluster.mjs";
-import { Admin, account } from "./support.mjs";
+import { Admin, account, PASSWORD } from "./support.mjs";
 
 let hookCalls = 0;
 const hook = await listen(http.createServer((_, response) => response.end(JSON.stringify({ call: ++hookCalls }))));
@@ -152,9 +152,9 @@ async function flow(ann) {
   await ann.press("Queue");
   const text = ann.field("Steps as TOML");
   await ann.page.locator("#flow-findings").getByRole("button", { name: /^Line \d/ }).first().waitFor();
-  const steps = (await text.inputValue()).replace('queue = ""', 'queue = "desk"\non = { timeout = "say" }');
-  await text.fill(`${steps}\n[[flow.night]]\nstep = "bye"\nclose = "Goodbye"\n`);
-  await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("timeout → say").waitFor();
+  const steps = (await text.inputValue()).replace('queue = ""', 'queue = "desk"\non = { timeout = "bye" }');
+  await text.fill(`${steps}\n${["thanks", "bye"].map((name) => `[[flow.night]]\nstep = "${name}"\nclose = "Goodbye"\n`).join("\n")}`);
+  await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("timeout → bye").waitFor();
   await look(ann.page, "admin-flow");
   await ann.apply(3);
 }
@@ -231,6 +231,25 @@ async function entryActions(ann, cy, cluster) {
   await look(ann.page, "admin-narrow");
 }
 
+/** In German, on nodes that were restarted with `admin.console = "read-only"`. */
+async function readOnly(browser, cluster) {
+  for (const node of cluster.nodes) {
+    node.env.HOLDFAST_ADMIN__CONSOLE = "read-only";
+    await cluster.kill(node);
+  }
+  const page = await (await browser.newContext({ locale: "de" })).newPage();
+  await page.goto(`${cluster.staff}/admin?section=queue&name=desk`);
+  await page.getByLabel("Name").fill("ann");
+  await page.getByLabel("Passwort").fill(PASSWORD);
+  await page.keyboard.press("Enter");
+  await page.getByLabel("Priorität", { exact: true }).fill("9");
+  await page.getByText("Die Einheit, der die Warteschlange gehört.").waitFor();
+  await page.getByRole("figure").getByText("priority = 9").waitFor();
+  await page.getByText("Die Konfiguration wird außerhalb der Konsole verwaltet").waitFor();
+  assert.equal(await page.getByRole("button", { name: /anwenden/ }).count(), 0);
+  await look(page, "admin-read-only");
+}
+
 await Cluster.run(CENTER, (cluster) =>
   withBrowser("console", async (person) => {
     const responses = [];
@@ -259,6 +278,7 @@ await Cluster.run(CENTER, (cluster) =>
     assert.ok(received.some(([, text]) => text.includes("(hidden")));
     for (const [url, text] of received) assert.doesNotMatch(text, SECRETS, url);
     assert.deepEqual([...ann.errors, ...bob.errors, ...cy.errors], []);
+    await readOnly(ann.page.context().browser(), cluster);
     console.log(`the admin console: ok; ${received.length} responses without a secret`);
   }),
 );

@@ -45,8 +45,8 @@ export function Panel() {
               <ChangeList changes={intervening.changes} />
             </Notice>
           )}
-          {outcome && <Diff diff={outcome.diff} />}
           {outcome && <Consequences outcome={outcome} entries={checked} />}
+          {outcome && <Diff diff={outcome.diff} />}
           <Apply draft={draft} />
         </>
       )}
@@ -159,7 +159,8 @@ function verdict(draft: Draft) {
   if (!draft.isChecked.value) return { Icon: ClockIcon, text: t("change.checking") };
   if (problem) return { Icon: WarningIcon, text: errorText(problem.details) };
   if (draft.hasConflicts.value) return { Icon: WarningIcon, text: t("change.conflicts") };
-  const [errors, warnings] = [outcome?.errors.length ?? 0, outcome?.warnings.length ?? 0];
+  const errors = outcome?.errors.length ?? 0;
+  const warnings = outcome ? outcome.warnings.length + outcome.retention.length + Number(outcome.removes_own_access) : 0;
   if (errors > 0) return { Icon: WarningIcon, text: t("change.errors", { count: errors }) };
   return { Icon: CheckIcon, text: warnings > 0 ? t("change.warnings", { count: warnings }) : t("change.valid"), isValid: true };
 }
