@@ -208,7 +208,7 @@ async function entryActions(ann, cy, cluster) {
   await ann.edit("Channels", "partner");
   await ann.page.getByRole("group", { name: /^Webhook URL/ }).getByText("/partner").waitFor();
   await ann.press("Failed deliveries");
-  await ann.page.getByText("No conversation has a failed delivery").waitFor();
+  await ann.page.getByText("No conversation of your units has a failed delivery").waitFor();
   await look(ann.page, "admin-channel");
   await ann.edit("Agents", "cy");
   await ann.press("Sign out everywhere");

@@ -8,8 +8,10 @@ import { Admin, account } from "./support.mjs";
 
 const AGENTS = 5000;
 const ELEMENTS_MAX = 2000;
-/** The schema is the only larger response, and does not grow with the configuration. */
-const RESPONSE_MAX = 100_000;
+/** Without the schema, which does not grow with the configuration. */
+const RESPONSE_MAX = 50_000;
+/** The first version adds every agent, so the server cuts its list of changes and its diff. */
+const FIRST_VERSION_MAX = 400_000;
 
 const many = (count, table) => Array.from({ length: count }, (_, index) => table(String(index).padStart(4, "0"))).join("");
 const CENTER = [
@@ -23,9 +25,11 @@ const CENTER = [
 await Cluster.run(CENTER, (cluster) =>
   withBrowser("console-large", async (person) => {
     const page = await person();
-    const sizes = [];
+    const [sizes, firstVersionSizes] = [[], []];
     page.on("response", (response) => {
-      if (/\/v1\/(?!admin\/config\/schema)/.test(response.url())) sizes.push(response.body().then(({ length }) => length, () => 0));
+      if (!/\/v1\/(?!admin\/config\/schema)/.test(response.url())) return;
+      const size = response.body().then(({ length }) => length, () => 0);
+      (response.url().endsWith("/versions/1") ? firstVersionSizes : sizes).push(size);
     });
     const ann = await Admin.open(page, cluster.staff, "ann");
     page.setDefaultTimeout(60_000);
@@ -54,9 +58,11 @@ await Cluster.run(CENTER, (cluster) =>
     });
 
     const largest = Math.max(...(await Promise.all(sizes)));
+    const first = Math.max(...(await Promise.all(firstVersionSizes)));
     assert.ok(largest < RESPONSE_MAX, `a response has ${largest} bytes`);
+    assert.ok(first < FIRST_VERSION_MAX, `the first version has ${first} bytes`);
     assert.deepEqual((await cluster.ask("staff", "/v1/admin/config/agent/user-4321")).values.queues, ["desk", "team-0177"]);
     assert.deepEqual(ann.errors, []);
-    console.log(`the console with ${AGENTS} agents: ok; largest response ${largest} bytes; ${figures.join(", ")}`);
+    console.log(`the console with ${AGENTS} agents: ok; first version ${first} bytes, others up to ${largest}; ${figures.join(", ")}`);
   }),
 );

@@ -75,7 +75,8 @@ export class Draft {
   start(): () => void {
     const stopSaving = effect(() => {
       const entries = this.entries.value.map((entry) => withoutSecrets(entry, entrySchema(entry.section)));
-      const hadSecrets = this.lostSecrets.value || entries.some((entry, index) => entry !== this.entries.value[index]);
+      const isStillMissing = this.lostSecrets.value && entries.length > 0;
+      const hadSecrets = isStillMissing || entries.some((entry, index) => entry !== this.entries.value[index]);
       const changed = entries.filter(({ base, values }) => !same(base, values));
       this.store.set("draft", { entries: changed, note: this.note.value, hadSecrets } satisfies Saved);
     });

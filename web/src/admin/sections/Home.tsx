@@ -21,7 +21,7 @@ const STEPS = [
 
 export function Home() {
   const version = activeVersion.value;
-  const latest = useResource(() => readVersion(version), String(version)).data.value;
+  const latest = useResource(async () => (version > 1 ? readVersion(version) : null), String(version)).data.value;
   return (
     <Sheet title={t("page.home")}>
       {level.value < 3 && (
@@ -45,7 +45,7 @@ export function Home() {
           </li>
         ))}
       </ol>
-      {latest && version > 1 && (
+      {latest && (
         <>
           <h2>{t("home.latest")}</h2>
           <p>

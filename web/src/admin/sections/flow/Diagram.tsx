@@ -32,7 +32,7 @@ export function Diagram({ graph, onSelect }: { graph: Graph; onSelect: (step: st
             {step ? (
               <button type="button" title={step.after_chat ? t("flow.afterChat") : undefined} onClick={() => onSelect(step.name)}>
                 <span>
-                  <b>{step.name}</b> <span class="soft">{choiceLabel(`step.${step.action}`)}</span>
+                  <b>{step.name}</b> <span class="soft">· {choiceLabel(`step.${step.action}`)}</span>
                 </span>
                 {step.condition && <span title={step.condition}>{t("flow.if", { condition: step.condition })}</span>}
                 {exits.map(exitText).map((text) => (
