@@ -1,18 +1,20 @@
-import { At as e, i as t, r as n } from "./shared.js";
-function r({ to: r, children: i, ...a }) {
-	return e("a", {
-		...a,
-		href: `?${new URLSearchParams(r)}`,
-		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), function(e) {
-				let r = Object.fromEntries(Object.keys(t.peek()).map((e) => [e, ""]));
-				n({
-					...r,
-					...e
-				}, { step: !0 });
-			}(r));
+import { i as e, jt as t, r as n } from "./shared.js";
+// src/admin/parts/Link.tsx
+function r(t) {
+	let r = Object.fromEntries(Object.keys(e.peek()).map((e) => [e, ""]));
+	n({
+		...r,
+		...t
+	}, { step: !0 });
+}
+function i({ to: e, children: n, ...i }) {
+	return t("a", {
+		...i,
+		href: `?${new URLSearchParams(e)}`,
+		onClick: (t) => {
+			t.ctrlKey || t.metaKey || t.shiftKey || (t.preventDefault(), r(e));
 		},
-		children: i
+		children: n
 	});
 }
-export { r as t };
+export { r as n, i as t };

@@ -1,9 +1,9 @@
-import { At as e, C as t, Dn as n, En as r, F as i, Kn as a, P as o, S as s, Xt as c, i as l, jn as u, kn as d, qt as f, r as p, sn as m, tn as h, x as g } from "./shared.js";
+import { C as e, F as t, Jn as n, Jt as r, Nn as i, On as a, P as o, S as s, Zt as c, cn as l, i as u, jn as d, jt as f, kn as p, nn as m, r as h, x as g } from "./shared.js";
 import { n as _, r as v, t as y } from "./Sheet.js";
 import { t as b } from "./Link.js";
 import { t as x } from "./saveFile.js";
 // src/admin/audit/i18n.ts
-var S = n({
+var S = p({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -30,7 +30,7 @@ var S = n({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => r(() => import("./audit-de.js"), [], import.meta.url) }), C = [
+}, { de: () => a(() => import("./audit-de.js"), [], import.meta.url) }), C = [
 	"time",
 	"actor",
 	"action",
@@ -38,70 +38,70 @@ var S = n({
 	"outcome",
 	"origin"
 ];
-function w({ entries: t }) {
-	let n = new Intl.DateTimeFormat(d.value, {
+function w({ entries: e }) {
+	let t = new Intl.DateTimeFormat(d.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return e("section", {
+	return f("section", {
 		class: "audit-entries",
 		tabIndex: 0,
 		"aria-label": S("entries"),
-		children: e("table", {
+		children: f("table", {
 			class: "admin-table",
-			children: [e("thead", { children: e("tr", { children: C.map((t) => e("th", {
+			children: [f("thead", { children: f("tr", { children: C.map((e) => f("th", {
 				scope: "col",
-				children: S(t)
-			}, t)) }) }), e("tbody", { children: t.map((t, r) => e("tr", { children: [
-				e("td", { children: e("time", {
-					dateTime: t.at,
-					children: n.format(new Date(t.at))
+				children: S(e)
+			}, e)) }) }), f("tbody", { children: e.map((e, n) => f("tr", { children: [
+				f("td", { children: f("time", {
+					dateTime: e.at,
+					children: t.format(new Date(e.at))
 				}) }),
-				e("td", { children: e(T, {
-					entry: t,
+				f("td", { children: f(T, {
+					entry: e,
 					by: "actor"
 				}) }),
-				e("td", { children: e(T, {
-					entry: t,
+				f("td", { children: f(T, {
+					entry: e,
 					by: "action"
 				}) }),
-				e("td", {
+				f("td", {
 					class: "audit-object",
-					children: [e(T, {
-						entry: t,
+					children: [f(T, {
+						entry: e,
 						by: "object"
-					}), t.detail && e("p", {
+					}), e.detail && f("p", {
 						class: "soft small-text",
-						children: e("bdi", { children: t.detail })
+						children: f("bdi", { children: e.detail })
 					})]
 				}),
-				e("td", { children: e(E, { entry: t }) }),
-				e("td", {
+				f("td", { children: f(E, { entry: e }) }),
+				f("td", {
 					class: "soft small-text",
-					title: t.request_id,
-					children: [t.address, t.node].filter(Boolean).join(" · ")
+					title: e.request_id,
+					children: [e.address, e.node].filter(Boolean).join(" · ")
 				})
-			] }, r)) })]
+			] }, n)) })]
 		})
 	});
 }
-function T({ entry: t, by: n }) {
-	let r = t[n];
-	return r ? e(b, {
+function T({ entry: e, by: t }) {
+	let n = e[t];
+	return n ? f(b, {
 		to: {
-			...l.value,
-			[n]: r
+			...u.value,
+			[t]: n
 		},
-		children: e("bdi", { children: r })
+		children: f("bdi", { children: n })
 	}) : null;
 }
-function E({ entry: { action: t, outcome: n, count: r } }) {
-	return t === "gap" ? e("span", {
+function E({ entry: { action: e, outcome: t, count: n } }) {
+	return e === "gap" ? f("span", {
 		class: "audit-outcome unknown",
-		children: S("lost", { number: r })
-	}) : e("span", {
-		class: `audit-outcome ${n}`,
-		children: [S(`outcome.${n}`), r > 1 && ` × ${r}`]
+		children: S("lost", { number: n })
+	}) : f("span", {
+		class: `audit-outcome ${t}`,
+		children: [S(`outcome.${t}`), n > 1 && ` × ${n}`]
 	});
 }
 // src/admin/audit/requests.ts
@@ -125,11 +125,11 @@ async function j(e, t) {
 		let t = {
 			limit: O - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
-		}, r = await f("GET /v1/admin/audit", { query: {
+		}, i = await r("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
-		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= O) break;
+		if (n.entries.push(...i.entries), n.cursor = i.cursor, !i.cursor || n.entries.length >= O) break;
 	}
 	return n;
 }
@@ -139,46 +139,46 @@ async function M(e) {
 		format: "csv",
 		bom: "true",
 		separator: t
-	})}`, m), r = () => Promise.reject(new h(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${c.peek()?.token ?? ""}` } }).catch(r);
-	if (!i.ok) throw new h(i.status, await i.json().catch(() => null));
+	})}`, l), r = () => Promise.reject(new m(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${c.peek()?.token ?? ""}` } }).catch(r);
+	if (!i.ok) throw new m(i.status, await i.json().catch(() => null));
 	return i.blob().catch(r);
 }
-function N(e) {
-	return e.code === "level_too_low" ? S("level") : e.code === "malformed_query" && e.detail || t(e);
+function N(t) {
+	return t.code === "level_too_low" ? S("level") : t.code === "malformed_query" && t.detail || e(t);
 }
 // src/admin/audit/AuditPage.tsx
 function P() {
-	let t = function(e) {
+	let e = function(e) {
 		let t = Object.fromEntries(D.flatMap((t) => e[t] ? [[t, e[t]]] : []));
 		return t.from &&= A(t.from, 0), t.to &&= A(t.to, 1), t;
-	}(l.value), n = JSON.stringify(t), r = u(0), i = g(N), a = () => i.run(async () => x(await M(t), "audit.csv"));
-	return e(y, {
+	}(u.value), t = JSON.stringify(e), n = i(0), r = g(N), a = () => r.run(async () => x(await M(e), "audit.csv"));
+	return f(y, {
 		title: v("page.audit"),
 		class: "audit",
-		actions: e(o, {
-			disabled: i.busy.value,
+		actions: f(o, {
+			disabled: r.busy.value,
 			onClick: () => void a(),
 			children: S("export")
 		}),
 		children: [
-			e(F, {
-				isFiltered: Object.keys(t).length > 0,
-				onSearch: () => r.value += 1
+			f(F, {
+				isFiltered: Object.keys(e).length > 0,
+				onSearch: () => n.value += 1
 			}),
-			i.error.value && e(_, {
+			r.error.value && f(_, {
 				kind: "error",
-				children: i.error.value
+				children: r.error.value
 			}),
-			e(I, { query: t }, `${r.value}${n}`)
+			f(I, { query: e }, `${n.value}${t}`)
 		]
 	});
 }
-function F({ isFiltered: t, onSearch: n }) {
-	let r = u(!1), s = (e) => {
-		let t = Object.fromEntries(D.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: i, to: a } = t;
-		r.value = !!i && !!a && a < i, r.value || (p(t, { step: !0 }), n());
+function F({ isFiltered: e, onSearch: r }) {
+	let a = i(!1), s = (e) => {
+		let t = Object.fromEntries(D.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: n, to: i } = t;
+		a.value = !!n && !!i && i < n, a.value || (h(t, { step: !0 }), r());
 	}, c = (e) => {
-		let t = l.value[e] ?? "";
+		let t = u.value[e] ?? "";
 		return {
 			name: e,
 			key: `${e}=${t}`,
@@ -187,76 +187,76 @@ function F({ isFiltered: t, onSearch: n }) {
 			spellcheck: !1
 		};
 	};
-	return e(a, { children: [e("form", {
+	return f(n, { children: [f("form", {
 		class: "admin-toolbar",
 		"aria-label": S("filter.label"),
 		onSubmit: (e) => {
 			e.preventDefault(), s(new FormData(e.currentTarget));
 		},
 		children: [
-			e(i, {
+			f(t, {
 				label: S("filter.from"),
 				type: "date",
 				min: "1970-01-02",
 				...c("from")
 			}),
-			e(i, {
+			f(t, {
 				label: S("filter.to"),
 				type: "date",
 				min: "1970-01-02",
 				...c("to")
 			}),
-			e(i, {
+			f(t, {
 				label: S("actor"),
 				...c("actor")
 			}),
-			e(i, {
+			f(t, {
 				label: S("action"),
 				...c("action")
 			}),
-			e(i, {
+			f(t, {
 				label: S("object"),
 				hint: S("object.hint"),
 				...c("object")
 			}),
-			e(o, {
+			f(o, {
 				type: "submit",
 				primary: !0,
 				children: S("filter.go")
 			}),
-			t && e(b, {
+			e && f(b, {
 				class: "button",
 				to: { page: "audit" },
 				children: S("filter.clear")
 			})
 		]
-	}), r.value && e(_, {
+	}), a.value && f(_, {
 		kind: "error",
 		children: S("filter.order")
 	})] });
 }
-function I({ query: t }) {
-	let n = s(() => j(t), ""), r = u([]), i = g(N), c = n.data.value ? [n.data.value, ...r.value] : [], l = c.flatMap((e) => e.entries), d = c.at(-1)?.cursor, f = (e) => i.run(async () => r.value = [...r.value, await j(t, e)]);
-	if (n.problem.value) return e(_, {
+function I({ query: e }) {
+	let t = s(() => j(e), ""), r = i([]), a = g(N), c = t.data.value ? [t.data.value, ...r.value] : [], l = c.flatMap((e) => e.entries), u = c.at(-1)?.cursor, d = (t) => a.run(async () => r.value = [...r.value, await j(e, t)]);
+	if (t.problem.value) return f(_, {
 		kind: "error",
-		children: N(n.problem.value.details)
+		children: N(t.problem.value.details)
 	});
-	let p = S(c.length === 0 ? "loading" : d ? "noneYet" : "none");
-	return e(a, { children: [
-		l.length > 0 && e(w, { entries: l }),
-		i.error.value && e(_, {
+	let p = S(c.length === 0 ? "loading" : u ? "noneYet" : "none");
+	return f(n, { children: [
+		l.length > 0 && f(w, { entries: l }),
+		a.error.value && f(_, {
 			kind: "error",
-			children: i.error.value
+			children: a.error.value
 		}),
-		e("div", {
+		f("div", {
 			class: "row audit-end",
-			children: [d && e(o, {
-				onClick: () => void f(d),
+			children: [u && f(o, {
+				onClick: () => void d(u),
 				children: S("more")
-			}), e("p", {
+			}), f("p", {
 				class: "soft",
 				role: "status",
-				children: i.busy.value ? S("loading") : l.length > 0 ? S("shown", { number: l.length }) : p
+				children: a.busy.value ? S("loading") : l.length > 0 ? S("shown", { number: l.length }) : p
 			})]
 		})
 	] });

@@ -1,6 +1,6 @@
-import { At as e, Dn as t, En as n, Fn as r, Ft as i, Ln as a, Rt as o, d as s, en as c, i as l, in as u, j as d, vn as f } from "./shared.js";
+import { It as e, Ln as t, On as n, an as r, d as i, i as a, j as o, jt as s, kn as c, tn as l, yn as u, zn as d, zt as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = t({
+var p = c({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -211,10 +211,10 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = s(o).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = i(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = s([
+		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && s || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!a || e.service === a) && (!o || e.agent === o), m = i([
 			e.nick,
 			e.queue,
 			e.service,
@@ -251,8 +251,8 @@ var b = [
 	300,
 	600,
 	1800
-], x = new c("localStorage", "holdfast.watch."), S = a(x.get("limit") ?? 120), C = r(() => {
-	let e = Number(l.value.limit);
+], x = new l("localStorage", "holdfast.watch."), S = d(x.get("limit") ?? 120), C = t(() => {
+	let e = Number(a.value.limit);
 	return e > 0 ? e : S.value;
 });
 function w(e) {
@@ -264,7 +264,7 @@ function T(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((d.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((o.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
 		part: Math.min(1, t / C.value),
@@ -291,73 +291,73 @@ function O(e, t, n) {
 }
 var k = class {
 	constructor(e) {
-		u(this, "trend", a({})), u(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+		r(this, "trend", d({})), r(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: t, trend: n }) {
-	let { queues: r, agents: i, open: a, more: s } = t, c = r.reduce((e, t) => e + t.waiting, 0), l = r.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], u = T(l?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = r.map(({ queue: e }) => O(n, e, d.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return e("dl", {
+function A({ board: e, trend: t }) {
+	let { queues: n, agents: r, open: i, more: a } = e, c = n.reduce((e, t) => e + t.waiting, 0), l = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], d = T(l?.longest_since), m = r.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = n.map(({ queue: e }) => O(t, e, o.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return s("dl", {
 		class: "card tiles",
 		children: [
-			e(j, {
+			s(j, {
 				name: p("tile.line"),
 				value: String(c),
 				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
 			}),
-			e(j, {
+			s(j, {
 				name: p("tile.longest"),
-				value: l ? f(u.seconds) : "–",
+				value: l ? u(d.seconds) : "–",
 				more: l ? p("tile.where", {
-					queue: o(l.queue),
-					time: f(C.value)
+					queue: f(l.queue),
+					time: u(C.value)
 				}) : p("tile.nobody"),
-				heat: u.heat
+				heat: d.heat
 			}),
-			e(j, {
+			s(j, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
 				heat: c > 0 && h.length === 0 ? "hot" : ""
 			}),
-			e(j, {
+			s(j, {
 				name: p("tile.open"),
-				value: String(a.length + s.open),
+				value: String(i.length + a.open),
 				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
-function j({ name: t, value: n, more: r, heat: i = "" }) {
-	return e("div", {
-		class: `tile ${i}`,
+function j({ name: e, value: t, more: n, heat: r = "" }) {
+	return s("div", {
+		class: `tile ${r}`,
 		children: [
-			e("dt", { children: t }),
-			e("dd", {
+			s("dt", { children: e }),
+			s("dd", {
 				class: "figure",
-				children: n
+				children: t
 			}),
-			e("dd", { children: r })
+			s("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function M(e, t) {
-	let n = i.value;
-	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+function M(t, n) {
+	let r = e.value;
+	if (!n || !r) return t;
+	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
-		...e,
-		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: e.waiting.filter(s),
-		open: e.open.filter(s),
-		today: e.today && {
-			...e.today,
-			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
+		...t,
+		queues: t.queues.filter(({ queue: e }) => i.has(e)),
+		agents: t.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: t.waiting.filter(s),
+		open: t.open.filter(s),
+		today: t.today && {
+			...t.today,
+			queues: t.today.queues.filter(({ queue: e }) => i.has(e))
 		}
 	};
 }

@@ -1,30 +1,30 @@
-import { At as e, Bn as t, Bt as n, C as r, Dn as i, Dt as a, En as o, F as s, Fn as c, Ft as l, G as u, Gn as d, Hn as f, It as p, J as m, Jn as h, Jt as g, Kn as _, Ln as ee, Nt as v, On as y, Ot as te, P as b, Pt as ne, Rn as x, S, Sn as re, T as C, U as ie, Un as ae, V as w, Vn as T, W as oe, Y as se, Yt as ce, Zt as le, an as ue, bn as de, bt as et, cn as tt, ft as nt, g as rt, gn as it, h as at, ht as ot, j as E, jn as D, m as st, nt as ct, pt as lt, q as O, qt as k, tt as ut, un as A, w as dt, wn as en, x as j, yn as M, z as tn, zn as nn } from "./shared.js";
-import { E as rn, b as an, d as on, f as sn, h as cn, l as ln, o as un, p as dn, s as er, u as tr } from "./talk.js";
+import { An as e, Bn as t, C as n, Cn as r, F as i, Ft as a, G as o, Gn as s, Hn as c, It as l, J as u, Jn as d, Jt as f, Ln as p, Lt as m, Nn as h, On as g, Ot as _, P as v, Pt as y, Qt as ee, S as b, T as x, Tn as te, U as ne, Un as S, V as re, Vn as ie, Vt as ae, W as oe, Wn as se, Xn as ce, Xt as le, Y as ue, Yt as de, _n as et, bn as C, dn as w, g as tt, gt as nt, h as T, j as rt, jt as E, kn as it, kt as at, ln as ot, m as st, mt as ct, nt as lt, on as ut, pt as dt, q as D, qn as O, tt as en, w as tn, x as k, xn as nn, xt as A, z as rn, zn as an } from "./shared.js";
+import { E as j, b as on, d as sn, f as M, h as cn, l as ln, o as un, p as dn, s as er, u as tr } from "./talk.js";
 // src/channels/Badge.tsx
 var nr = new Map([
-	["whatsapp", nt],
-	["twilio", et],
-	["smpp", et],
-	["telegram", lt],
-	["instagram", ie]
+	["whatsapp", dt],
+	["twilio", A],
+	["smpp", A],
+	["telegram", ct],
+	["instagram", ne]
 ]);
-function rr({ channel: t, ...n }) {
-	let r = t ? nr.get(v(t)?.kind) ?? w : te;
-	return e(r, { ...n });
+function rr({ channel: e, ...t }) {
+	let n = e ? nr.get(y(e)?.kind) ?? re : at;
+	return E(n, { ...t });
 }
-function ir({ channel: t, bare: n }) {
-	if (!t) return null;
-	let r = ne(t);
-	return e("span", {
+function ir({ channel: e, bare: t }) {
+	if (!e) return null;
+	let n = a(e);
+	return E("span", {
 		class: "channel-badge",
-		title: r,
-		children: [!n && e(rr, {
-			channel: t,
+		title: n,
+		children: [!t && E(rr, {
+			channel: e,
 			size: "small"
-		}), e("span", {
+		}), E("span", {
 			class: "cut",
 			dir: "auto",
-			children: r
+			children: n
 		})]
 	});
 }
@@ -38,14 +38,14 @@ function P(e, t, n) {
 		case "list":
 		case "time": return ar(t, n) ? null : {
 			kind: "menu",
-			text: N([rn(e, t), F(t.items)])
+			text: N([j(e, t), sr(t.items)])
 		};
 		case "cards": return or(t, n) ? null : {
 			kind: "cards",
-			text: sr(rn(e, t), t)
+			text: cr(j(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : I(e, r);
-		case "media": return r.file || cr(r.url) && n.files.length > 0 ? null : I(e, r);
+		case "link": return n.link && r.url ? null : lr(e, r);
+		case "media": return r.file || ur(r.url) && n.files.length > 0 ? null : lr(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
@@ -59,10 +59,10 @@ function ar({ type: e, items: t, multiple: n }, r) {
 function or({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function F(e, t = 1) {
+function sr(e, t = 1) {
 	return N(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function sr(e, { items: t }) {
+function cr(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
@@ -71,11 +71,11 @@ function sr(e, { items: t }) {
 			t,
 			r,
 			...o,
-			F(a, n - a.length)
+			sr(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function I(e, { title: t, text: n, url: r }) {
+function lr(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
 		text: N([e, ...[
@@ -85,7 +85,7 @@ function I(e, { title: t, text: n, url: r }) {
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var cr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), L = {
+var ur = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), F = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -195,52 +195,52 @@ var cr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), L = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, R = i(L, { de: () => o(() => import("./channels-de.js"), [], import.meta.url) });
+}, I = it(F, { de: () => g(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function lr(e, t) {
+function dr(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/sms.ts
-var ur = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, z = /[\f^{}\\[~\]|€]/, dr = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function ei(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ur.test(e) && !z.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => z.test(e)).length);
+var ei = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, L = /[\f^{}\\[~\]|€]/, ti = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function ni(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ei.test(e) && !L.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => L.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of dr(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of ti(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var B = (e) => e === "twilio" || e === "smpp";
+var R = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ti({ obstacle: t, onTemplate: n }) {
-	let r = t === "optedOut";
-	return e("div", {
+function ri({ obstacle: e, onTemplate: t }) {
+	let n = e === "optedOut";
+	return E("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			e(r ? a : O, {}),
-			e("p", { children: r ? R("closed.optedOut") : e(_, { children: [
-				e("b", { children: R(`closed.${t}`) }),
+			E(n ? _ : D, {}),
+			E("p", { children: n ? I("closed.optedOut") : E(d, { children: [
+				E("b", { children: I(`closed.${e}`) }),
 				" ",
-				R(n ? "closed.useTemplate" : "closed.wait")
+				I(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!r && n && e(b, {
+			!n && t && E(v, {
 				small: !0,
-				onClick: n,
-				children: R("template.choose")
+				onClick: t,
+				children: I("template.choose")
 			})
 		]
 	});
 }
-function ni({ channel: t, text: n, content: r }) {
-	let { window: i, quota: a, kind: o, capabilities: s } = t, c = i?.closes_at, l = c && function(e, t) {
+function ii({ channel: e, text: t, content: n }) {
+	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, c = s && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -252,272 +252,272 @@ function ni({ channel: t, text: n, content: r }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(c, E.value);
-	return e("p", {
+	}(s, rt.value);
+	return E("p", {
 		class: "channel-status",
 		children: [
-			c && l && e("span", {
-				class: l.unit === "minutes" ? "running-out" : "",
-				title: M(c),
-				children: R(`window.${l.unit}`, { count: l.count })
+			s && c && E("span", {
+				class: c.unit === "minutes" ? "running-out" : "",
+				title: C(s),
+				children: I(`window.${c.unit}`, { count: c.count })
 			}),
-			a && e("span", {
-				class: a.left <= 1 ? "running-out" : "",
-				children: R("window.quota", a)
+			i && E("span", {
+				class: i.left <= 1 ? "running-out" : "",
+				children: I("window.quota", i)
 			}),
-			B(o) && e(V, { text: (s && P(n, r, s)?.text) ?? n })
+			R(a) && E(z, { text: (o && P(t, n, o)?.text) ?? t })
 		]
 	});
 }
-function V({ text: t }) {
+function z({ text: t }) {
 	if (!t.trim()) return null;
-	let { segments: n, forcesUcs2: r } = ei(t.trim());
-	return e(_, { children: [e("span", { children: R("sms.segments", { count: n }) }), r && e("span", { children: R("sms.ucs2", { character: y(function(e) {
+	let { segments: n, forcesUcs2: r } = ni(t.trim());
+	return E(d, { children: [E("span", { children: I("sms.segments", { count: n }) }), r && E("span", { children: I("sms.ucs2", { character: e(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(r)) }) })] });
 }
-function ri({ channel: { capabilities: t }, text: n, content: r, hasFile: i }) {
-	let a = t && P(n, r, t);
-	return e(_, { children: [a && e("figure", {
+function ai({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
+	let i = e && P(t, n, e);
+	return E(d, { children: [i && E("figure", {
 		class: "channel-preview",
-		children: [e("figcaption", { children: R(`fallback.${a.kind}`) }), e("p", {
+		children: [E("figcaption", { children: I(`fallback.${i.kind}`) }), E("p", {
 			dir: "auto",
 			tabIndex: 0,
-			children: a.text
+			children: i.text
 		})]
-	}), i && t?.files.length === 0 && e("p", {
+	}), r && e?.files.length === 0 && E("p", {
 		class: "channel-status",
-		children: R("fallback.file")
+		children: I("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var H = /\{\{\s*(\d+)\s*\}\}/g, ii = (e) => Math.max(0, ...Array.from(e.matchAll(H), ([, e]) => Number(e))), ai = (e, t) => e.replace(H, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), U = (e) => ({
+var B = /\{\{\s*(\d+)\s*\}\}/g, oi = (e) => Math.max(0, ...Array.from(e.matchAll(B), ([, e]) => Number(e))), si = (e, t) => e.replace(B, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), V = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function W({ templates: t }) {
-	let n = D(""), r = D({}), i = t.find((e) => e.key === n.value) ?? t[0];
-	if (!i) return null;
-	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => r.value[a(t)] ?? e);
-	return e(_, { children: [
-		e(s, {
+function H({ templates: e }) {
+	let t = h(""), n = h({}), r = e.find((e) => e.key === t.value) ?? e[0];
+	if (!r) return null;
+	let a = (e) => `${r.key} ${e}`, o = r.values.map((e, t) => n.value[a(t)] ?? e);
+	return E(d, { children: [
+		E(i, {
 			name: "template",
-			label: R("template.open"),
-			value: i.key,
-			choices: t.map((e) => ({
+			label: I("template.open"),
+			value: r.key,
+			choices: e.map((e) => ({
 				value: e.key,
-				label: `${A(e.key)} (${de(e.language.replace("_", "-"))})`
+				label: `${w(e.key)} (${nn(e.language.replace("_", "-"))})`
 			})),
-			onChange: ({ currentTarget: e }) => n.value = e.value
+			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		o.map((t, n) => e(s, {
+		o.map((e, t) => E(i, {
 			name: "value",
-			label: R("template.value", { number: n + 1 }),
-			value: t,
+			label: I("template.value", { number: t + 1 }),
+			value: e,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => r.value = {
-				...r.value,
-				[a(n)]: e.value
+			onInput: ({ currentTarget: e }) => n.value = {
+				...n.value,
+				[a(t)]: e.value
 			}
-		}, a(n))),
-		e("figure", {
+		}, a(t))),
+		E("figure", {
 			class: "channel-preview",
-			children: [e("figcaption", { children: R("template.preview") }), e("p", {
+			children: [E("figcaption", { children: I("template.preview") }), E("p", {
 				dir: "auto",
-				children: ai(i.text, o)
+				children: si(r.text, o)
 			})]
 		})
 	] });
 }
-function oi({ templates: t, onSend: n, onClose: r }) {
-	return e(C, {
-		title: R("template.title"),
-		action: R("template.send"),
+function ci({ templates: e, onSend: t, onClose: n }) {
+	return E(x, {
+		title: I("template.title"),
+		action: I("template.send"),
 		onSubmit: (e) => {
-			n(U(e)), r();
+			t(V(e)), n();
 		},
-		onClose: r,
-		children: e(W, { templates: t })
+		onClose: n,
+		children: E(H, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var si = [
+var li = [
 	1,
 	7,
 	30,
 	90,
 	365
-], ci = 7;
-function li({ session: t, name: n, isOnChannel: r, revision: i }) {
-	let a = { session: t }, o = S(() => k("GET /v1/sessions/{session}/block", { path: a }), t, i), s = D(!1), { busy: c, error: l, run: u } = j(), d = (e) => u(async () => {
+], ui = 7;
+function di({ session: t, name: n, isOnChannel: r, revision: i }) {
+	let a = { session: t }, o = b(() => f("GET /v1/sessions/{session}/block", { path: a }), t, i), s = h(!1), { busy: c, error: l, run: u } = k(), p = (e) => u(async () => {
 		let t = await e();
 		o.cancel(), o.data.value = t, s.value = !1;
-	}), f = (e) => () => {
+	}), m = (e) => () => {
 		l.value = "", s.value = e;
-	}, p = (e) => d(() => le("PUT /v1/sessions/{session}/block", {
+	}, g = (e) => p(() => ee("PUT /v1/sessions/{session}/block", {
 		path: a,
 		body: { for: `${e.get("days")}d` }
-	})), m = () => d(() => le("DELETE /v1/sessions/{session}/block", { path: a }));
+	})), _ = () => p(() => ee("DELETE /v1/sessions/{session}/block", { path: a }));
 	if (!o.data.value) return null;
-	let { until: h } = o.data.value;
-	return e(_, { children: [e("div", {
-		class: h ? "block-control blocked" : "block-control",
-		children: [h && e("span", {
+	let { until: y } = o.data.value;
+	return E(d, { children: [E("div", {
+		class: y ? "block-control blocked" : "block-control",
+		children: [y && E("span", {
 			class: "grow",
-			title: M(h),
-			children: R("block.until", { time: it(h) })
-		}), e(b, {
+			title: C(y),
+			children: I("block.until", { time: et(y) })
+		}), E(v, {
 			small: !0,
-			...h ? {} : { icon: tn },
-			onClick: h ? m : f(!0),
-			children: R(h ? "block.lift" : "block.open")
+			...y ? {} : { icon: rn },
+			onClick: y ? _ : m(!0),
+			children: I(y ? "block.lift" : "block.open")
 		})]
-	}), s.value ? e(C, {
-		title: R("block.title", { name: y(n) }),
-		action: R("block.open"),
+	}), s.value ? E(x, {
+		title: I("block.title", { name: e(n) }),
+		action: I("block.open"),
 		disabled: c.value,
 		error: l.value,
-		onSubmit: p,
-		onClose: f(!1),
-		children: [e("p", { children: R(r ? "block.channel" : "block.web") }), e(ui, {})]
-	}) : e(dt, { text: l.value })] });
+		onSubmit: g,
+		onClose: m(!1),
+		children: [E("p", { children: I(r ? "block.channel" : "block.web") }), E(ea, {})]
+	}) : E(tn, { text: l.value })] });
 }
-function ui() {
-	let t = D(String(ci));
-	return e(s, {
+function ea() {
+	let e = h(String(ui));
+	return E(i, {
 		name: "days",
-		label: R("block.for"),
-		value: t.value,
-		choices: si.map((e) => ({
+		label: I("block.for"),
+		value: e.value,
+		choices: li.map((e) => ({
 			value: String(e),
-			label: R("block.days", { count: e })
+			label: I("block.days", { count: e })
 		})),
-		onChange: ({ currentTarget: e }) => t.value = e.value
+		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, K = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
-function di(e, t) {
+var U = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, W = (e = [], t) => e.filter((e) => e.can_start || U(e, t));
+function G(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return U(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var q = ({ kind: e }) => e === "whatsapp" || B(e), ea = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && di(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(q) ?? e[0];
+var K = ({ kind: e }) => e === "whatsapp" || R(e), ta = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && G(e, t)) ?? e.find((e) => U(e, t)) ?? e.find(K) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function ta({ recipient: t, onOpen: n }) {
-	return !p() || K(l.value?.channels, t).length === 0 ? null : e(b, {
+function na({ recipient: e, onOpen: t }) {
+	return !m() || W(l.value?.channels, e).length === 0 ? null : E(v, {
 		small: !0,
-		icon: w,
-		onClick: () => n(t),
-		children: R("new.title")
+		icon: re,
+		onClick: () => t(e),
+		children: I("new.title")
 	});
 }
-function na(e) {
-	return e.code === "session_open" ? R("new.open") : e.code === "not_allowed" && e.field === "to" ? R("new.blocked") : r(e);
+function ra(e) {
+	return e.code === "session_open" ? I("new.open") : e.code === "not_allowed" && e.field === "to" ? I("new.blocked") : n(e);
 }
-function ra({ recipient: t, onStarted: n, onClose: r }) {
-	let { busy: i, error: a, run: o } = j(na), c = K(l.value?.channels, t), u = D(""), d = D({}), f = D(t.name === "Customer" ? "" : t.name), p = D(""), m = T({
+function ia({ recipient: e, onStarted: t, onClose: n }) {
+	let { busy: r, error: o, run: s } = k(ra), c = W(l.value?.channels, e), u = h(""), d = h({}), p = h(e.name === "Customer" ? "" : e.name), m = h(""), g = S({
 		body: "",
 		key: ""
-	}), h = c.find((e) => e.channel === u.value) ?? ea(c, t);
-	return h ? e(C, {
-		title: R("new.title"),
-		action: R("new.send"),
-		disabled: i.value,
-		error: a.value,
+	}), _ = c.find((e) => e.channel === u.value) ?? ta(c, e);
+	return _ ? E(x, {
+		title: I("new.title"),
+		action: I("new.send"),
+		disabled: r.value,
+		error: o.value,
 		onSubmit: async (e) => {
-			let t = e.has("template") ? U(e) : { text: p.value.trim() }, i = {
-				channel: h.channel,
+			let r = e.has("template") ? V(e) : { text: m.value.trim() }, i = {
+				channel: _.channel,
 				to: String(e.get("to")),
-				nick: f.value.trim(),
-				...t
+				nick: p.value.trim(),
+				...r
 			};
-			m.current.body !== JSON.stringify(i) && (m.current = {
+			g.current.body !== JSON.stringify(i) && (g.current = {
 				body: JSON.stringify(i),
-				key: tt()
-			}), await o(async () => {
-				let { session: e } = await k("POST /v1/sessions", {
-					header: { "Idempotency-Key": m.current.key },
+				key: ot()
+			}), await s(async () => {
+				let { session: e } = await f("POST /v1/sessions", {
+					header: { "Idempotency-Key": g.current.key },
 					body: i
 				});
-				r(), n(e);
+				n(), t(e);
 			});
 		},
-		onClose: r,
+		onClose: n,
 		children: [
-			e(s, {
-				label: R("new.channel"),
-				value: h.channel,
+			E(i, {
+				label: I("new.channel"),
+				value: _.channel,
 				choices: c.map((e) => ({
 					value: e.channel,
-					label: ne(e.channel)
+					label: a(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					u.value = e.value, a.value = "";
+					u.value = e.value, o.value = "";
 				}
 			}),
-			e(s, {
+			E(i, {
 				name: "to",
-				label: R(q(h) ? "new.phone" : "new.address"),
-				value: d.value[h.channel] ?? di(h, t),
+				label: I(K(_) ? "new.phone" : "new.address"),
+				value: d.value[_.channel] ?? G(_, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => d.value = {
 					...d.value,
-					[h.channel]: e.value
+					[_.channel]: e.value
 				}
 			}),
-			e(s, {
-				label: R("new.name"),
-				hint: R("new.optional"),
-				value: f.value,
+			E(i, {
+				label: I("new.name"),
+				hint: I("new.optional"),
+				value: p.value,
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => f.value = e.value
+				onInput: ({ currentTarget: e }) => p.value = e.value
 			}),
-			e(aa, {
-				channel: h,
-				name: f.value.trim(),
-				text: p.value,
-				onText: (e) => p.value = e
-			}, h.channel)
+			E(oa, {
+				channel: _,
+				name: p.value.trim(),
+				text: m.value,
+				onText: (e) => m.value = e
+			}, _.channel)
 		]
 	}) : null;
 }
-var ia = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
+var aa = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: ii(n.text) }, (n, r) => function(e, t) {
+	values: Array.from({ length: oi(n.text) }, (n, r) => function(e, t) {
 		let n = e.split(/\{\{\s*nick\s*\}\}/);
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function aa({ channel: t, name: n, text: r, onText: i }) {
-	let a = t.templates.length > 0, o = D(a && t.has_window);
-	return e(_, { children: [a && e("fieldset", {
+function oa({ channel: e, name: t, text: n, onText: r }) {
+	let a = e.templates.length > 0, o = h(a && e.has_window);
+	return E(d, { children: [a && E("fieldset", {
 		class: "switch first-message",
-		children: [e("legend", {
+		children: [E("legend", {
 			class: "unseen",
-			children: R("new.kind")
-		}), [!0, !1].map((t) => e("label", { children: [e("input", {
+			children: I("new.kind")
+		}), [!0, !1].map((e) => E("label", { children: [E("input", {
 			type: "radio",
 			name: "kind",
-			checked: o.value === t,
-			onChange: () => o.value = t
-		}), R(t ? "template.open" : "new.text")] }, t))]
-	}), o.value ? e(W, { templates: ia(t, n) }) : e(_, { children: [e(s, {
-		label: R("new.message"),
+			checked: o.value === e,
+			onChange: () => o.value = e
+		}), I(e ? "template.open" : "new.text")] }, e))]
+	}), o.value ? E(H, { templates: aa(e, t) }) : E(d, { children: [E(i, {
+		label: I("new.message"),
 		lines: 4,
-		value: r,
+		value: n,
 		required: !0,
-		onInput: ({ currentTarget: e }) => i(e.value)
-	}), e("p", {
+		onInput: ({ currentTarget: e }) => r(e.value)
+	}), E("p", {
 		class: "channel-status",
-		children: [t.has_window && e("span", { children: R("new.needsWindow") }), B(t.kind) && e(V, { text: r })]
+		children: [e.has_window && E("span", { children: I("new.needsWindow") }), R(e.kind) && E(z, { text: n })]
 	})] })] });
 }
 // src/channels/redaction/ranges.ts
-function oa(e, { from: t, to: n }) {
+function sa(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -525,12 +525,12 @@ function oa(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function sa(e, t) {
+function ca(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = ca(n + r, r).length - 1, a = ca(e, r)[i];
+	let { before: n, text: r } = t, i = q(n + r, r).length - 1, a = q(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -539,13 +539,13 @@ function sa(e, t) {
 		to: a + r.length
 	};
 }
-function ca(e, t) {
+function q(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var la = ee(0);
+var la = an(0);
 function ua(e) {
 	let t = getSelection();
 	if (!t?.rangeCount) return null;
@@ -563,7 +563,7 @@ async function da(e, t, n) {
 			session: e.session,
 			seq: r
 		};
-		await k("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await f("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: a,
 			body: i.length ? { ranges: i } : {}
 		}), e.showRedaction({
@@ -572,79 +572,79 @@ async function da(e, t, n) {
 		}), la.value += 1;
 	}
 }
-function eo({ model: t, message: { versions: n, text: r, selected: i }, onClose: a }) {
-	let o = ae(), s = T(null), c = D(sa(r, i)), { busy: l, error: u, run: d } = j(), p = r.replaceAll("\r", " ");
-	f(() => {
-		s.current?.focus(), s.current?.setSelectionRange(c.peek().from, c.peek().to);
+function eo({ model: e, message: { versions: t, text: n, selected: r }, onClose: i }) {
+	let a = s(), o = S(null), c = h(ca(n, r)), { busy: l, error: u, run: d } = k(), f = n.replaceAll("\r", " ");
+	se(() => {
+		o.current?.focus(), o.current?.setSelectionRange(c.peek().from, c.peek().to);
 	}, []);
-	let m = ({ currentTarget: e }) => {
+	let p = ({ currentTarget: e }) => {
 		c.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, h = oa(r, c.value);
-	return e(C, {
-		title: R("redact.title"),
-		action: R(h.length ? "redact.selection" : "redact.whole"),
+	}, m = sa(n, c.value);
+	return E(x, {
+		title: I("redact.title"),
+		action: I(m.length ? "redact.selection" : "redact.whole"),
 		disabled: l.value,
 		error: u.value,
-		onSubmit: () => void d(() => da(t, n, h).then(a)),
-		onClose: a,
+		onSubmit: () => void d(() => da(e, t, m).then(i)),
+		onClose: i,
 		children: [
-			e("div", {
+			E("div", {
 				class: "labelled",
-				children: [e("label", {
+				children: [E("label", {
 					class: "label",
-					for: o,
-					children: R("redact.select")
-				}), e("textarea", {
-					id: o,
-					ref: s,
+					for: a,
+					children: I("redact.select")
+				}), E("textarea", {
+					id: a,
+					ref: o,
 					class: "field",
 					rows: 4,
 					dir: "auto",
 					inputMode: "none",
 					spellcheck: !1,
 					"aria-readonly": "true",
-					value: p,
+					value: f,
 					onBeforeInput: (e) => e.preventDefault(),
-					onInput: ({ currentTarget: e }) => e.value = p,
-					onSelect: m,
-					onKeyUp: m,
-					onClick: m
+					onInput: ({ currentTarget: e }) => e.value = f,
+					onSelect: p,
+					onKeyUp: p,
+					onClick: p
 				})]
 			}),
-			e("div", {
+			E("div", {
 				class: "labelled",
-				children: [e("span", {
+				children: [E("span", {
 					class: "label",
-					children: R("redact.result")
-				}), e("p", {
+					children: I("redact.result")
+				}), E("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: rt(r, h)
+					children: tt(n, m)
 				})]
 			}),
-			n.length > 1 && e("p", { children: R("redact.versions") }),
-			e("p", {
+			t.length > 1 && E("p", { children: I("redact.versions") }),
+			E("p", {
 				class: "soft",
-				children: R("redact.warning")
+				children: I("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/session.ts
-var to = ([e]) => e?.type === "created" && e.channel || "", J = (e) => k("GET /v1/sessions/{session}/channel", { path: { session: e } }), no = [
+var to = ([e]) => e?.type === "created" && e.channel || "", J = (e) => f("GET /v1/sessions/{session}/channel", { path: { session: e } }), no = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
 function ro({ session: e, events: t, outbox: n }) {
-	let r = to(t.value), i = t.value.findLast((e) => at(e) !== null || no.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return S(async () => r ? J(e) : null, `${e} ${r}`, o).data.value;
+	let r = to(t.value), i = t.value.findLast((e) => T(e) !== null || no.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return b(async () => r ? J(e) : null, `${e} ${r}`, o).data.value;
 }
-var io = (e) => x(() => c(() => lr(e, E.value)), [e]).value;
+var io = (e) => t(() => p(() => dr(e, rt.value)), [e]).value;
 // src/channels/timeline/amendments.ts
 function ao(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
@@ -760,7 +760,7 @@ function es(e, t) {
 // src/channels/timeline/view.ts
 var ts = new WeakMap();
 function Z(e) {
-	let t = ts.get(e) ?? c(() => {
+	let t = ts.get(e) ?? p(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
 			...ao(t),
@@ -772,14 +772,14 @@ function Z(e) {
 	return ts.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-function ns(e, t) {
+function Q(e, t) {
 	switch (e.type) {
-		case "message_deleted": return R("message.unsent");
-		case "attachment_pending": return e.name || R("file.unnamed");
-		case "opt_out_changed": return R(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "message_deleted": return I("message.unsent");
+		case "attachment_pending": return e.name || I("file.unnamed");
+		case "opt_out_changed": return I(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? R("event.emailed") : e.outcome === "failed" ? R("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? I("event.emailed") : e.outcome === "failed" ? I("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -793,330 +793,330 @@ function ns(e, t) {
 		default: e.type;
 	}
 }
-var rs = new Map([
+var ns = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function Q(e, t) {
+function $(e, t) {
 	if (!("external" in e && e.external)) return un(e, t);
-	let n = rs.get(v(Z(t).peek().channel)?.kind);
-	return n ? R("message.fromApp", { app: n }) : R("message.fromOtherApp");
+	let n = ns.get(y(Z(t).peek().channel)?.kind);
+	return n ? I("message.fromApp", { app: n }) : I("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function is({ model: t, seq: n }) {
-	let { bySeq: r, amendments: i } = Z(t).value, a = r.get(n), o = a?.type === "attachment_pending" ? i.get(n)?.file ?? a : a, s = t.party(a?.by);
-	return e("blockquote", {
+function rs({ model: e, seq: t }) {
+	let { bySeq: n, amendments: r } = Z(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+	return E("blockquote", {
 		class: "quote",
 		children: [
-			e("span", {
+			E("span", {
 				class: "unseen",
-				children: [R("quote.label"), " "]
+				children: [I("quote.label"), " "]
 			}),
-			s?.nick && e("b", { children: cn(s) }),
-			e("span", {
+			o?.nick && E("b", { children: cn(o) }),
+			E("span", {
 				class: "cut",
 				dir: "auto",
-				children: (o && (at(o) ?? ns(o, t))) ?? R("quote.missing")
+				children: (a && (T(a) ?? Q(a, e))) ?? I("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function as({ event: t, failure: n }) {
-	let r = n && (`file.failed.${n}` in L ? n : "unavailable");
-	return e(_, { children: [e("p", {
+function is({ event: e, failure: t }) {
+	let n = t && (`file.failed.${t}` in F ? t : "unavailable");
+	return E(d, { children: [E("p", {
 		class: "row",
 		children: [
-			e(ct, { size: "large" }),
-			e("span", {
+			E(lt, { size: "large" }),
+			E("span", {
 				class: "cut",
 				dir: "auto",
-				children: t.name || R("file.unnamed")
+				children: e.name || I("file.unnamed")
 			}),
-			t.bytes !== void 0 && e("span", {
+			e.bytes !== void 0 && E("span", {
 				class: "soft",
-				children: en(t.bytes)
+				children: te(e.bytes)
 			})
 		]
-	}), e("p", {
-		class: `small-text ${r ? "trouble" : "soft"}`,
-		children: R(r ? `file.failed.${r}` : "file.pending")
+	}), E("p", {
+		class: `small-text ${n ? "trouble" : "soft"}`,
+		children: I(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
-function os({ model: t, seq: n, name: r }) {
-	let i = D(""), a = D(!1), o = T(null), s = (e) => t.files?.link(n, e).then((t) => i.value = t.playable ? `${t.url}${e ? `#${Date.now()}` : ""}` : "", () => i.value = "");
-	return d(() => void s(!1), [n]), a.value ? e("p", {
+function as({ model: e, seq: t, name: n }) {
+	let r = h(""), i = h(!1), a = S(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return O(() => void o(!1), [t]), i.value ? E("p", {
 		class: "small-text soft",
-		children: R("file.unplayable")
-	}) : i.value ? e("audio", {
+		children: I("file.unplayable")
+	}) : r.value ? E("audio", {
 		controls: !0,
 		preload: "metadata",
-		src: i.value,
-		"aria-label": r,
+		src: r.value,
+		"aria-label": n,
 		onError: ({ currentTarget: e }) => {
-			a.value = o.current !== null, o.current = {
+			i.value = a.current !== null, a.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, a.value || s(!0);
+			}, i.value || o(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
-			let t = o.current;
-			o.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
+			let t = a.current;
+			a.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
 		}
 	}) : null;
 }
 // src/channels/timeline/Status.tsx
-var ss = {
-	sending: O,
-	retrying: O,
+var os = {
+	sending: D,
+	retrying: D,
 	sent: oe,
-	delivered: u,
-	read: u,
-	skipped: m,
-	failed: a
+	delivered: o,
+	read: o,
+	skipped: u,
+	failed: _
 };
-function cs({ delivery: t, lacksReceipts: n, onResend: r }) {
-	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l } = t, u = ss[i], d = i === "sent" && n, f = i === "failed", p = o && `reason.${o}` in L ? R(`reason.${o}`) : "";
-	return e(_, { children: [
-		l && e("span", { children: R("status.fallback") }),
-		c && a && e("span", { children: [
-			e(se, { size: "small" }),
+function ss({ delivery: e, lacksReceipts: t, onResend: n }) {
+	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = os[r], u = r === "sent" && t, f = r === "failed", p = a && `reason.${a}` in F ? I(`reason.${a}`) : "";
+	return E(d, { children: [
+		c && E("span", { children: I("status.fallback") }),
+		s && i && E("span", { children: [
+			E(ue, { size: "small" }),
 			" ",
-			R("status.duplicated")
+			I("status.duplicated")
 		] }),
-		f && a && a !== "sent" && e("span", { children: R(`status.${a}`) }),
-		e("span", {
-			class: `delivery ${i}`,
-			title: d ? R("status.final") : s && R("status.code", { code: s }),
+		f && i && i !== "sent" && E("span", { children: I(`status.${i}`) }),
+		E("span", {
+			class: `delivery ${r}`,
+			title: u ? I("status.final") : o && I("status.code", { code: o }),
 			children: [
-				e(u, { size: "small" }),
+				E(l, { size: "small" }),
 				" ",
-				R(`status.${i}`),
-				p && `${i === "retrying" ? "." : ":"} ${p}`,
-				d && e("span", {
+				I(`status.${r}`),
+				p && `${r === "retrying" ? "." : ":"} ${p}`,
+				u && E("span", {
 					class: "unseen",
-					children: [". ", R("status.final")]
+					children: [". ", I("status.final")]
 				})
 			]
 		}),
-		f && r && e(b, {
+		f && n && E(v, {
 			small: !0,
-			onClick: r,
-			children: R("status.resend")
+			onClick: n,
+			children: I("status.resend")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var ls = h({});
-function us(n) {
-	let { row: r, model: i } = n, a = t(ls), o = r.kind === "line" && (r.event.type === "attachment_pending" || r.event.type === "message_deleted");
-	if (!("event" in r) || r.kind === "line" && !o) return e(sn, { ...n });
-	let { event: s } = r, { amendments: c, deliveries: l, channel: u } = Z(i).value, d = s.type === "message_deleted", f = !d && c.get(s.seq) || {}, p = l.get(s.seq), m = i.party(s.by)?.role === "customer" && !("external" in s && s.external), h = r.kind === "file" ? r.event : f.file, g = u !== "" && s.audience === "all", _ = [
+var cs = ce({});
+function ls(e) {
+	let { row: t, model: n } = e, r = c(cs), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !i) return E(M, { ...e });
+	let { event: a } = t, { amendments: o, deliveries: s, channel: l } = Z(n).value, u = a.type === "message_deleted", d = !u && o.get(a.seq) || {}, f = s.get(a.seq), p = n.party(a.by)?.role === "customer" && !("external" in a && a.external), m = t.kind === "file" ? t.event : d.file, h = l !== "" && a.audience === "all", g = [
 		"entry",
-		m ? "inbound" : "outbound",
-		g && "on-channel",
-		f.isRetracted && "retracted"
+		p ? "inbound" : "outbound",
+		h && "on-channel",
+		d.isRetracted && "retracted"
 	];
-	return e("div", {
-		class: _.filter(Boolean).join(" "),
-		"data-status": p?.status,
+	return E("div", {
+		class: g.filter(Boolean).join(" "),
+		"data-status": f?.status,
 		children: [
-			"reply_to" in s && s.reply_to !== void 0 && e(is, {
-				model: i,
-				seq: s.reply_to
+			"reply_to" in a && a.reply_to !== void 0 && E(rs, {
+				model: n,
+				seq: a.reply_to
 			}),
-			e("div", {
+			E("div", {
 				class: "entry-row",
 				children: [
-					h ? e(ds, {
-						file: h,
-						model: i,
-						isGone: f.isGone === !0
-					}) : r.kind === "line" ? e(tc, {
-						event: s,
-						model: i,
-						amendment: f
-					}) : e(sn, { ...n }),
-					a.onQuote && g && !d && e(b, {
+					m ? E(ds, {
+						file: m,
+						model: n,
+						isGone: d.isGone === !0
+					}) : t.kind === "line" ? E(tc, {
+						event: a,
+						model: n,
+						amendment: d
+					}) : E(M, { ...e }),
+					r.onQuote && h && !u && E(v, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: ot,
-						iconLabel: R("message.reply"),
-						onClick: () => a.onQuote?.(s.seq)
+						icon: nt,
+						iconLabel: I("message.reply"),
+						onClick: () => r.onQuote?.(a.seq)
 					}),
-					a.canWrite && !u && !f.isRetracted && s.type === "message" && i.isMine(s.by) && e(ic, {
-						event: s,
-						model: i
+					r.canWrite && !l && !d.isRetracted && a.type === "message" && n.isMine(a.by) && E(ic, {
+						event: a,
+						model: n
 					}),
-					a.onRedact && e(rc, {
-						event: s,
-						amendment: f,
-						onRedact: a.onRedact
+					r.onRedact && E(rc, {
+						event: a,
+						amendment: d,
+						onRedact: r.onRedact
 					})
 				]
 			}),
-			f.caption && e(ec, { text: f.caption }),
-			e("div", {
+			d.caption && E(ec, { text: d.caption }),
+			E("div", {
 				class: "entry-notes",
-				children: [e(nc, {
-					event: s,
-					amendment: f
-				}), p && e(cs, {
-					delivery: p,
-					lacksReceipts: a.lacksReceipts === !0,
-					onResend: a.canWrite ? () => $(i, "resend", s.seq) : void 0
+				children: [E(nc, {
+					event: a,
+					amendment: d
+				}), f && E(ss, {
+					delivery: f,
+					lacksReceipts: r.lacksReceipts === !0,
+					onResend: r.canWrite ? () => us(n, "resend", a.seq) : void 0
 				})]
 			})
 		]
 	});
 }
-function $(e, t, n) {
+function us(e, t, n) {
 	let r = e.thread.outbox.find(({ frame: e }) => e.op === t && e.seq === n);
 	r && r.state !== "refused" || (r && e.withdraw(r), e.thread.post({
 		op: t,
 		seq: n
 	}));
 }
-function ds({ file: t, model: n, isGone: r }) {
-	return e(dn, {
-		event: t,
-		model: n,
-		isGone: r,
+function ds({ file: e, model: t, isGone: n }) {
+	return E(dn, {
+		event: e,
+		model: t,
+		isGone: n,
 		isStaff: !0,
-		author: Q(t, n),
-		whisper: tr(t, n),
-		children: !r && t.mime.startsWith("audio/") && e(os, {
-			model: n,
-			seq: t.seq,
-			name: t.name
+		author: $(e, t),
+		whisper: tr(e, t),
+		children: !n && e.mime.startsWith("audio/") && E(as, {
+			model: t,
+			seq: e.seq,
+			name: e.name
 		})
 	});
 }
-function ec({ text: t }) {
-	return e("div", {
+function ec({ text: e }) {
+	return E("div", {
 		class: "entry-row",
-		children: e("div", {
+		children: E("div", {
 			class: "message theirs customer",
-			children: e("div", {
+			children: E("div", {
 				class: "what",
-				children: e("p", {
+				children: E("p", {
 					class: "text",
 					dir: "auto",
-					children: e(an, { text: t })
+					children: E(on, { text: e })
 				})
 			})
 		})
 	});
 }
-function tc({ event: t, model: n, amendment: r }) {
-	return e("div", {
-		class: `message placeholder last theirs ${n.party(t.by)?.role ?? "system"}`,
-		"data-seq": t.seq,
-		children: [e("div", {
+function tc({ event: e, model: t, amendment: n }) {
+	return E("div", {
+		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
+		"data-seq": e.seq,
+		children: [E("div", {
 			class: "what",
-			children: t.type === "attachment_pending" ? e(_, { children: [e("p", {
+			children: e.type === "attachment_pending" ? E(d, { children: [E("p", {
 				class: "author",
-				children: Q(t, n)
-			}), e(as, {
-				event: t,
-				failure: r.failure
-			})] }) : e("p", {
+				children: $(e, t)
+			}), E(is, {
+				event: e,
+				failure: n.failure
+			})] }) : E("p", {
 				class: "text soft",
-				children: R("message.unsent")
+				children: I("message.unsent")
 			})
-		}), e("span", {
+		}), E("span", {
 			class: "at",
-			children: e("time", {
-				dateTime: t.at,
-				title: M(t.at),
-				children: re(t.at)
+			children: E("time", {
+				dateTime: e.at,
+				title: C(e.at),
+				children: r(e.at)
 			})
 		})]
 	});
 }
-function nc({ event: t, amendment: { reactions: n, isEdited: r, isRetracted: i } }) {
-	return e(_, { children: [
-		[...n ?? []].map(([t, n]) => e("span", {
+function nc({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return E(d, { children: [
+		[...t ?? []].map(([e, t]) => E("span", {
 			class: "reaction",
-			children: [e("span", {
+			children: [E("span", {
 				class: "unseen",
-				children: [R("message.reaction"), " "]
-			}), n]
-		}, t)),
-		r && e("span", { children: R("message.edited") }),
-		i && e("span", { children: R("message.retracted") }),
-		t.type === "message" && t.template && e("span", { children: R("message.template", { name: A(t.template.key) }) })
+				children: [I("message.reaction"), " "]
+			}), t]
+		}, e)),
+		n && E("span", { children: I("message.edited") }),
+		r && E("span", { children: I("message.retracted") }),
+		e.type === "message" && e.template && E("span", { children: I("message.template", { name: w(e.template.key) }) })
 	] });
 }
-function rc({ event: t, amendment: n, onRedact: r }) {
-	let i = t.type === "message" || t.type === "note" ? t : void 0, a = i?.text ?? n.caption;
-	if (!a) return null;
-	let o = [...i ? [i.seq] : [], ...n.edits ?? []];
-	return e(b, {
+function rc({ event: e, amendment: t, onRedact: n }) {
+	let r = e.type === "message" || e.type === "note" ? e : void 0, i = r?.text ?? t.caption;
+	if (!i) return null;
+	let a = [...r ? [r.seq] : [], ...t.edits ?? []];
+	return E(v, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: ut,
-		iconLabel: R("message.redact"),
+		icon: en,
+		iconLabel: I("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
-		onClick: ({ currentTarget: e }) => r({
-			versions: o,
-			text: a,
+		onClick: ({ currentTarget: e }) => n({
+			versions: a,
+			text: i,
 			selected: ua(e.closest(".entry"))
 		})
 	});
 }
-function ic({ event: t, model: r }) {
-	let i = D(!1), a = D(0), o = n(Z(r).peek().service)?.retract_within_s ?? 0, s = Date.parse(t.at) + o * 1e3, c = o > 0 && a.value !== s ? s - ue.now() : 0;
-	return d(() => {
-		let e = c > 0 ? setTimeout(() => a.value = s, c) : void 0;
+function ic({ event: e, model: t }) {
+	let n = h(!1), r = h(0), i = ae(Z(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - ut.now() : 0;
+	return O(() => {
+		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
 		return () => clearTimeout(e);
-	}, [s]), c <= 0 ? null : e(b, {
-		bare: !i.value,
+	}, [a]), o <= 0 ? null : E(v, {
+		bare: !n.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			i.value && $(r, "retract", t.seq), i.value = !i.value;
+			n.value && us(t, "retract", e.seq), n.value = !n.value;
 		},
-		onBlur: () => i.value = !1,
-		children: R(i.value ? "message.retractSure" : "message.retract")
+		onBlur: () => n.value = !1,
+		children: I(n.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function ac({ model: t, describe: n = er, canWrite: r, onQuote: i, ...a }) {
-	let { session: o } = t, { channel: s } = Z(t).value, l = x(() => c(() => Z(t).value.events), [t]), u = nn((e, t) => {
-		let r = ns(e, t);
+function ac({ model: e, describe: n = er, canWrite: r, onQuote: i, ...a }) {
+	let { session: o } = e, { channel: s } = Z(e).value, c = t(() => p(() => Z(e).value.events), [e]), l = ie((e, t) => {
+		let r = Q(e, t);
 		return r === void 0 ? n(e, t) : r;
-	}, [n]), { data: d } = S(async () => s ? J(o) : null, `${o} ${s}`), f = d.value?.capabilities != null && !d.value.receipts, m = D(null), h = t instanceof st && p() && (ce.value || g.value) ? (e) => m.value = {
-		model: t,
-		message: e
+	}, [n]), { data: u } = b(async () => s ? J(o) : null, `${o} ${s}`), d = u.value?.capabilities != null && !u.value.receipts, f = h(null), g = e instanceof st && m() && (le.value || de.value) ? (t) => f.value = {
+		model: e,
+		message: t
 	} : void 0;
-	return e(ls.Provider, {
+	return E(cs.Provider, {
 		value: {
 			canWrite: r,
 			onQuote: i,
-			lacksReceipts: f,
-			onRedact: h
+			lacksReceipts: d,
+			onRedact: g
 		},
-		children: [e(on, {
+		children: [E(sn, {
 			...a,
-			model: t,
-			events: l,
-			Row: us,
-			describe: u,
-			author: Q,
+			model: e,
+			events: c,
+			Row: ls,
+			describe: l,
+			author: $,
 			whisper: (e, t) => tr(e.event, t),
 			original: ln
-		}), m.value && e(eo, {
-			...m.value,
-			onClose: () => m.value = null
+		}), f.value && E(eo, {
+			...f.value,
+			onClose: () => f.value = null
 		})]
 	});
 }
 function oc({ frame: e }) {
-	return e.template ? R("message.template", { name: A(e.template) }) : e.op === "resend" ? R("status.resend") : e.op === "retract" ? R("message.retract") : void 0;
+	return e.template ? I("message.template", { name: w(e.template) }) : e.op === "resend" ? I("status.resend") : e.op === "retract" ? I("message.retract") : void 0;
 }
-export { R as _, J as a, rr as b, la as c, K as d, li as f, ri as g, ni as h, ao as i, ta as l, ti as m, oc as n, io as o, oi as p, is as r, ro as s, ac as t, ra as u, P as v, ir as y };
+export { I as _, J as a, rr as b, la as c, W as d, di as f, ai as g, ii as h, ao as i, na as l, ri as m, oc as n, io as o, ci as p, rs as r, ro as s, ac as t, ia as u, P as v, ir as y };

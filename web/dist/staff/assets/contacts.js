@@ -1,33 +1,33 @@
-import { $ as e, At as t, D as n, Dt as r, E as i, Et as a, F as o, Gn as s, It as c, J as l, Jt as u, Kn as d, Mt as f, N as p, On as m, P as h, Q as g, Rn as _, S as v, T as y, Vn as b, Vt as x, Yt as S, Zt as C, at as w, b as ee, bn as T, cn as E, ct as te, f as D, in as O, jn as k, jt as A, mt as j, nt as ne, pn as M, qt as N, tn as re, u as ie, w as P, wt as ae, x as F, xn as I, y as L, yn as oe, zt as se } from "./shared.js";
-import { b as R, n as ce, x as le } from "./talk.js";
-import { i as z, n as B, r as V, t as H } from "./labels.js";
-import { b as ue, y as de } from "./channels.js";
+import { $ as e, An as t, Bn as n, Bt as r, D as i, Dt as a, E as o, F as s, Ht as c, J as l, Jn as u, Jt as d, Lt as f, Mt as p, N as m, Nn as h, Nt as g, Ot as _, P as v, Q as ee, Qt as y, S as b, Sn as x, T as S, Tt as C, Un as w, Xt as T, Yt as te, an as E, at as ne, b as D, bn as re, f as ie, ht as O, jt as k, ln as A, lt as ae, mn as j, nn as oe, nt as se, qn as M, u as ce, w as N, x as P, xn as le, y as F } from "./shared.js";
+import { b as I, n as ue, x as de } from "./talk.js";
+import { i as L, n as R, r as z, t as B } from "./labels.js";
+import { b as et, y as tt } from "./channels.js";
 // src/contacts/profile.ts
-var et = (e, t = {}) => ({
+var nt = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
 });
-function U(e, t, n) {
+function V(e, t, n) {
 	let r = e === "mail" ? "email" : e, i = t.replace("(0)", "").replace(/\D/g, "").replace(/^0+/, ""), a = t.trim().normalize("NFKC").toLowerCase();
 	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
 }
-var W = ({ record: e }) => e !== void 0 && e.ended === null;
-function tt(e, t = "") {
+var H = ({ record: e }) => e !== void 0 && e.ended === null;
+function rt(e, t = "") {
 	let n = e.filter(({ record: e }) => e?.session !== t);
-	return [...n.filter(W), ...n.filter((e) => !W(e))];
+	return [...n.filter(H), ...n.filter((e) => !H(e))];
 }
 // src/contacts/dialogs/EditDialog.tsx
-var G = [
+var U = [
 	"email",
 	"phone",
 	"customer"
-], nt = ({ key: e, value: t }) => ({
+], it = ({ key: e, value: t }) => ({
 	kind: e,
 	value: t.trim()
-}), K = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(nt);
-function rt({ attributes: e, conversation_attributes: t, identifiers: n }) {
-	let r = new Map(Object.entries(t).filter(([e, t]) => !U(e, t, n))), i = new Map(Object.entries(e));
+}), W = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(it);
+function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
+	let r = new Map(Object.entries(t).filter(([e, t]) => !V(e, t, n))), i = new Map(Object.entries(e));
 	return [...new Set([
 		"name",
 		...i.keys(),
@@ -39,12 +39,12 @@ function rt({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function it({ contact: e, profile: n, onClose: r }) {
-	let { current: i } = b(n), a = i.identifiers.filter(({ kind: e }) => G.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function ot({ contact: e, profile: t, onClose: n }) {
+	let { current: r } = w(t), i = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), o = k(a), s = k(rt(i)), { busy: c, error: l, run: u } = F(), d = async () => {
+	})), a = h(i), o = h(at(r)), { busy: s, error: c, run: l } = P(), u = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -52,184 +52,184 @@ function it({ contact: e, profile: n, onClose: r }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(i.attributes, s.value),
-			add_identifiers: K(o.value, a),
-			remove_identifiers: K(a, o.value)
+			}(r.attributes, o.value),
+			add_identifiers: W(a.value, i),
+			remove_identifiers: W(i, a.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && r();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await l(() => e.edit(t))) && n();
 	};
-	return t(y, {
-		title: z("edit.title"),
-		action: z("save"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: () => void d(),
-		onClose: r,
-		children: [t(q, {
+	return k(S, {
+		title: L("edit.title"),
+		action: L("save"),
+		disabled: s.value,
+		error: c.value,
+		onSubmit: () => void u(),
+		onClose: n,
+		children: [k(G, {
 			kind: "attribute",
-			rows: s.value,
-			onChange: (e) => s.value = e
-		}), t(q, {
-			kind: "identifier",
 			rows: o.value,
 			onChange: (e) => o.value = e
+		}), k(G, {
+			kind: "identifier",
+			rows: a.value,
+			onChange: (e) => a.value = e
 		})]
 	});
 }
-function q({ kind: e, rows: n, onChange: r }) {
-	let i = b(null), a = (e, t) => r(n.map((n, r) => r === e ? {
-		...n,
-		...t
-	} : n));
-	return t("fieldset", {
-		ref: i,
+function G({ kind: e, rows: t, onChange: n }) {
+	let r = w(null), i = (e, r) => n(t.map((t, n) => n === e ? {
+		...t,
+		...r
+	} : t));
+	return k("fieldset", {
+		ref: r,
 		class: "options",
 		children: [
-			t("legend", { children: z(`edit.${e}s`) }),
-			n.map((i, o) => t("div", {
+			k("legend", { children: L(`edit.${e}s`) }),
+			t.map((r, a) => k("div", {
 				class: "contact-row",
 				children: [
-					t(at, {
+					k(st, {
 						kind: e,
-						row: i,
-						onChange: (e) => a(o, { key: e })
+						row: r,
+						onChange: (e) => i(a, { key: e })
 					}),
-					t("input", {
+					k("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": i.isStored ? V(i.key) : z(`edit.${e}Value`),
-						value: i.value,
-						placeholder: i.inherited,
-						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
+						"aria-label": r.isStored ? z(r.key) : L(`edit.${e}Value`),
+						value: r.value,
+						placeholder: r.inherited,
+						onInput: ({ currentTarget: e }) => i(a, { value: e.value })
 					}),
-					t(h, {
+					k(v, {
 						bare: !0,
 						small: !0,
 						icon: l,
-						iconLabel: z("edit.remove", { name: i.value || V(i.key) }),
-						onClick: () => r(n.filter((e) => e !== i))
+						iconLabel: L("edit.remove", { name: r.value || z(r.key) }),
+						onClick: () => n(t.filter((e) => e !== r))
 					})
 				]
-			}, o)),
-			t(h, {
+			}, a)),
+			k(v, {
 				bare: !0,
 				small: !0,
-				icon: j,
+				icon: O,
 				onClick: () => {
-					r([...n, {
-						key: e === "identifier" ? G[0] : "",
+					n([...t, {
+						key: e === "identifier" ? U[0] : "",
 						value: ""
-					}]), setTimeout(() => i.current?.querySelector(".contact-row:last-of-type .field")?.focus());
+					}]), setTimeout(() => r.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: z(`edit.${e}Add`)
+				children: L(`edit.${e}Add`)
 			})
 		]
 	});
 }
-function at({ kind: e, row: n, onChange: r }) {
-	if (n.isStored) return t("span", {
+function st({ kind: e, row: t, onChange: n }) {
+	if (t.isStored) return k("span", {
 		class: "cut soft",
-		children: V(n.key)
+		children: z(t.key)
 	});
-	let i = {
+	let r = {
 		class: "field",
-		"aria-label": z(`edit.${e}Key`),
-		value: n.key
+		"aria-label": L(`edit.${e}Key`),
+		value: t.key
 	};
-	return e === "attribute" ? t("input", {
-		...i,
-		required: n.value !== "",
-		onInput: ({ currentTarget: e }) => r(e.value)
-	}) : t("select", {
-		...i,
-		onChange: ({ currentTarget: e }) => r(e.value),
-		children: G.map((e) => t("option", {
+	return e === "attribute" ? k("input", {
+		...r,
+		required: t.value !== "",
+		onInput: ({ currentTarget: e }) => n(e.value)
+	}) : k("select", {
+		...r,
+		onChange: ({ currentTarget: e }) => n(e.value),
+		children: U.map((e) => k("option", {
 			value: e,
-			children: V(e)
+			children: z(e)
 		}, e))
 	});
 }
 // src/contacts/search.ts
-var ot = 250, st = 2, J = {
+var ct = 250, lt = 2, K = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
-function Y(e) {
-	let t = e.trim(), n = k({
+function q(e) {
+	let t = e.trim(), n = h({
 		q: "",
-		...J
+		...K
 	});
-	return s(() => {
-		if (t.length < st) return;
+	return M(() => {
+		if (t.length < lt) return;
 		let e = !0, r = setTimeout(async () => {
-			let r = await N("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+			let r = await d("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: ee(e)
+				error: D(e)
 			}));
 			e && (n.value = {
 				q: t,
 				...r,
 				isDone: !0
 			});
-		}, ot);
+		}, ct);
 		return () => {
 			e = !1, clearTimeout(r);
 		};
-	}, [t]), n.value.q === t ? n.value : J;
+	}, [t]), n.value.q === t ? n.value : K;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function ct({ title: e, hint: n, action: r, except: a, onSelect: s, onClose: c }) {
-	let l = k(""), u = k(""), { busy: d, error: f, run: p } = F(), m = Y(l.value), h = m.contacts.filter(({ contact_id: e }) => e !== a), g = h.find(({ contact_id: e }) => e === u.value);
-	return t(y, {
+function ut({ title: e, hint: t, action: n, except: r, onSelect: i, onClose: a }) {
+	let c = h(""), l = h(""), { busy: u, error: d, run: f } = P(), p = q(c.value), m = p.contacts.filter(({ contact_id: e }) => e !== r), g = m.find(({ contact_id: e }) => e === l.value);
+	return k(S, {
 		title: e,
-		action: r,
-		disabled: !g || d.value,
-		error: f.value || m.error,
-		onSubmit: () => g && void p(() => s(g)),
-		onClose: c,
+		action: n,
+		disabled: !g || u.value,
+		error: d.value || p.error,
+		onSubmit: () => g && void f(() => i(g)),
+		onClose: a,
 		children: [
-			n && t("p", {
+			t && k("p", {
 				class: "soft",
-				children: n
+				children: t
 			}),
-			t(o, {
-				label: z("find.label"),
+			k(s, {
+				label: L("find.label"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => l.value = e.value
+				onInput: ({ currentTarget: e }) => c.value = e.value
 			}),
-			t("fieldset", {
+			k("fieldset", {
 				class: "options",
-				hidden: h.length === 0,
-				children: [t("legend", {
+				hidden: m.length === 0,
+				children: [k("legend", {
 					class: "unseen",
-					children: z("find.results")
-				}), t("div", {
+					children: L("find.results")
+				}), k("div", {
 					class: "scrolls",
-					children: h.map((e) => t(i, {
+					children: m.map((e) => k(o, {
 						name: "contact",
 						value: e.contact_id,
 						checked: e === g,
-						detail: H(e),
-						onSelect: () => u.value = e.contact_id,
-						children: B(e)
+						detail: B(e),
+						onSelect: () => l.value = e.contact_id,
+						children: R(e)
 					}, e.contact_id))
 				})]
 			}),
-			t("p", {
+			k("p", {
 				class: "soft",
 				role: "status",
-				children: m.isDone && !m.error && z(h.length ? "find.count" : "find.none", { count: h.length })
+				children: p.isDone && !p.error && L(m.length ? "find.count" : "find.none", { count: m.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function lt({ contact: e, profile: n, other: r, onClose: a }) {
-	let o = k(!1), s = k(new Map()), { busy: c, error: l, run: u } = F(), [d, f] = o.value ? [r, n] : [n, r], p = function(e, t) {
+function dt({ contact: e, profile: t, other: n, onClose: r }) {
+	let i = h(!1), a = h(new Map()), { busy: s, error: c, run: l } = P(), [u, d] = i.value ? [n, t] : [t, n], f = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -237,60 +237,60 @@ function lt({ contact: e, profile: n, other: r, onClose: a }) {
 				values: [n, r]
 			}];
 		});
-	}(n.attributes, r.attributes ?? {}).map(({ key: e, values: t }) => ({
+	}(t.attributes, n.attributes ?? {}).map(({ key: e, values: t }) => ({
 		key: e,
 		values: t,
-		kept: s.value.get(e) ?? t[+!!o.value]
-	})), m = async () => {
-		let t = Object.fromEntries(p.map(({ key: e, kept: t }) => [e, t]));
-		await u(() => e.merge(d.contact_id, f.contact_id, t)) && a();
+		kept: a.value.get(e) ?? t[+!!i.value]
+	})), p = async () => {
+		let t = Object.fromEntries(f.map(({ key: e, kept: t }) => [e, t]));
+		await l(() => e.merge(u.contact_id, d.contact_id, t)) && r();
 	};
-	return t(y, {
-		title: z("merge.title"),
-		action: z("merge.go"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: () => void m(),
-		onClose: a,
+	return k(S, {
+		title: L("merge.title"),
+		action: L("merge.go"),
+		disabled: s.value,
+		error: c.value,
+		onSubmit: () => void p(),
+		onClose: r,
 		children: [
-			t("p", {
+			k("p", {
 				class: "soft",
-				children: z("merge.hint")
+				children: L("merge.hint")
 			}),
-			t("fieldset", {
+			k("fieldset", {
 				class: "options",
-				children: [t("legend", { children: z("merge.survivor") }), [n, r].map((e) => t(i, {
+				children: [k("legend", { children: L("merge.survivor") }), [t, n].map((e) => k(o, {
 					name: "survivor",
 					value: e.contact_id,
-					checked: e === d,
-					detail: H(e),
-					status: e === n && z("merge.current"),
-					onSelect: () => o.value = e === r,
-					children: B(e)
+					checked: e === u,
+					detail: B(e),
+					status: e === t && L("merge.current"),
+					onSelect: () => i.value = e === n,
+					children: R(e)
 				}, e.contact_id))]
 			}),
-			p.map(({ key: e, values: n, kept: r }) => t("fieldset", {
+			f.map(({ key: e, values: t, kept: n }) => k("fieldset", {
 				class: "options",
-				children: [t("legend", { children: z("merge.value", { name: V(e) }) }), n.map((n) => t(i, {
+				children: [k("legend", { children: L("merge.value", { name: z(e) }) }), t.map((t) => k(o, {
 					name: `value.${e}`,
-					value: n,
-					checked: n === r,
-					onSelect: () => s.value = new Map(s.value).set(e, n),
-					children: n
-				}, n))]
+					value: t,
+					checked: t === n,
+					onSelect: () => a.value = new Map(a.value).set(e, t),
+					children: t
+				}, t))]
 			}, e))
 		]
 	});
 }
 // src/contacts/model.ts
-var ut = 25, dt = class {
+var en = 25, tn = class {
 	constructor(e, t = "") {
-		O(this, "through", void 0), O(this, "profile", void 0), O(this, "history", void 0), O(this, "notes", void 0), O(this, "requestedId", void 0), this.requestedId = e, this.through = t;
+		E(this, "through", void 0), E(this, "profile", void 0), E(this, "history", void 0), E(this, "notes", void 0), E(this, "requestedId", void 0), this.requestedId = e, this.through = t;
 		let n = {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new L(() => N("GET /v1/contacts/{contact}", n)), this.history = new L(() => this.readHistory(e, "")), this.notes = new L(() => N("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new F(() => d("GET /v1/contacts/{contact}", n)), this.history = new F(() => this.readHistory(e, "")), this.notes = new F(() => d("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -321,11 +321,11 @@ var ut = 25, dt = class {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await C("PATCH /v1/contacts/{contact}", {
+			await y("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: E(),
+					id: A(),
 					...e
 				}
 			});
@@ -338,20 +338,20 @@ var ut = 25, dt = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof re && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof oe && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await C("POST /v1/contacts/{contact}/notes", {
+		await y("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: E(),
+				id: A(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await C("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await y("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -364,20 +364,20 @@ var ut = 25, dt = class {
 			...this.target(),
 			path: { contact: e }
 		};
-		await C("POST /v1/contacts/{contact}/merge", {
+		await y("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: E(),
+				id: A(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await C("POST /v1/contacts/{contact}/split", {
+		await y("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: E(),
+				id: A(),
 				member: e
 			}
 		}), await this.load();
@@ -392,88 +392,88 @@ var ut = 25, dt = class {
 		let n = {
 			through: this.through,
 			cursor: t,
-			limit: ut
+			limit: en
 		};
-		return N("GET /v1/contacts/{contact}/history", {
+		return d("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
-function X(e, t = "", n = null) {
-	let r = _(() => new dt(e, t), [e, t]);
-	return s(() => (r.load(), () => r.cancel()), [r, n]), r;
+function J(e, t = "", r = null) {
+	let i = n(() => new tn(e, t), [e, t]);
+	return M(() => (i.load(), () => i.cancel()), [i, r]), i;
 }
-async function Z(e, t) {
-	await C("POST /v1/sessions/{session}/identify", {
+async function Y(e, t) {
+	await y("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: E(),
+			id: A(),
 			contact_id: t
 		}
 	});
 }
 // src/contacts/PrivacyMenu.tsx
-var en = [
+var nn = [
 	"holds",
 	"export",
 	"erasure"
 ];
-function Q({ of: e }) {
-	if (!u.value || !c()) return null;
-	let { href: n, target: r } = ie("", "admin");
-	return t(D, {
-		label: z("privacy.menu"),
+function X({ of: e }) {
+	if (!te.value || !f()) return null;
+	let { href: t, target: n } = ce("", "admin");
+	return k(ie, {
+		label: L("privacy.menu"),
 		icon: a,
 		worded: !0,
-		children: en.map((i) => t(h, {
+		children: nn.map((r) => k(v, {
 			bare: !0,
-			onClick: () => open(`${n}?${new URLSearchParams({
+			onClick: () => open(`${t}?${new URLSearchParams({
 				page: "privacy",
-				tab: i,
+				tab: r,
 				...e
-			})}`, r),
-			children: z(`privacy.${i}`)
-		}, i))
+			})}`, n),
+			children: L(`privacy.${r}`)
+		}, r))
 	});
 }
 // src/contacts/sections/Facts.tsx
-function $({ label: e, children: n }) {
-	return t("div", { children: [t("dt", { children: e }), t("dd", { children: n })] });
+function Z({ label: e, children: t }) {
+	return k("div", { children: [k("dt", { children: e }), k("dd", { children: t })] });
 }
-function tn({ name: e, value: n }) {
-	return t("div", { children: [t("dt", { children: V(e) }), t("dd", {
+function Q({ name: e, value: t }) {
+	return k("div", { children: [k("dt", { children: z(e) }), k("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
-		title: n,
-		children: /(^|\.)language$/.test(e) ? T(n) : t(R, { text: n })
+		title: t,
+		children: /(^|\.)language$/.test(e) ? le(t) : k(I, { text: t })
 	})] });
 }
-function nn({ identifiers: e }) {
-	return t(d, { children: e.map(({ kind: e, value: n, scope: r, verified: i }) => t($, {
-		label: V(e),
-		children: t("span", {
+function $({ identifiers: e }) {
+	return k(u, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => k(Z, {
+		label: z(e),
+		children: k("span", {
 			class: "row",
-			children: [t("span", {
+			children: [k("span", {
 				class: "cut grow",
 				dir: "auto",
-				title: r ? `${n} (${r})` : n,
-				children: n
-			}), t(rn, { verified: i })]
+				title: n ? `${t} (${n})` : t,
+				children: t
+			}), k(rn, { verified: r })]
 		})
-	}, `${e} ${r} ${n}`)) });
+	}, `${e} ${n} ${t}`)) });
 }
 function rn({ verified: e }) {
-	let n = z(e ? "verified" : "unverified");
-	return t("span", {
+	let t = L(e ? "verified" : "unverified");
+	return k("span", {
 		class: "row",
 		role: "img",
-		"aria-label": n,
-		title: n,
-		children: e ? t(a, {
+		"aria-label": t,
+		title: t,
+		children: e ? k(a, {
 			size: "small",
 			class: "proved"
-		}) : t(ae, {
+		}) : k(C, {
 			size: "small",
 			class: "soft"
 		})
@@ -481,463 +481,463 @@ function rn({ verified: e }) {
 }
 // src/contacts/sections/History.tsx
 var an = 4;
-function on({ contact: e, session: n, selected: r, onOpen: i }) {
-	let a = k(!1), { busy: o, error: s, run: c } = F(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = tt(l, n);
-	if (d.length === 0 && !u) return null;
-	let f = a.value ? d : d.slice(0, an);
-	return t("section", {
+function on({ contact: e, session: t, selected: n, onOpen: r }) {
+	let i = h(!1), { busy: a, error: o, run: s } = P(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
+	if (u.length === 0 && !l) return null;
+	let d = i.value ? u : u.slice(0, an);
+	return k("section", {
 		class: "contact-section contact-history",
 		children: [
-			t("h2", { children: [z("history.title"), t("span", {
+			k("h2", { children: [L("history.title"), k("span", {
 				class: "small-text soft",
-				children: u ? `${d.length}+` : d.length
+				children: l ? `${u.length}+` : u.length
 			})] }),
-			t("ul", {
+			k("ul", {
 				class: "past",
-				children: f.map((e) => t("li", { children: [e.record && t(sn, {
+				children: d.map((e) => k("li", { children: [e.record && k(sn, {
 					entry: e,
 					record: e.record,
-					selected: r,
-					onOpen: i
-				}), e.item && t(ln, {
+					selected: n,
+					onOpen: r
+				}), e.item && k(ln, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(f.length < d.length || u) && t(h, {
+			(d.length < u.length || l) && k(v, {
 				bare: !0,
 				small: !0,
-				disabled: o.value,
+				disabled: a.value,
 				onClick: () => {
-					f.length === d.length && c(() => e.loadOlder()), a.value = !0;
+					d.length === u.length && s(() => e.loadOlder()), i.value = !0;
 				},
-				children: z("showMore")
+				children: L("showMore")
 			}),
-			t(P, { text: s.value })
+			k(N, { text: o.value })
 		]
 	});
 }
-function sn({ entry: e, record: n, selected: r, onOpen: i }) {
-	let { session: a, service: o, disposition: s, last_agent: c, channel: l } = n, u = [
-		x(o),
-		s && se(s),
-		c && A(c)
+function sn({ entry: e, record: t, selected: n, onOpen: i }) {
+	let { session: a, service: o, disposition: s, last_agent: l, channel: u } = t, d = [
+		c(o),
+		s && r(s),
+		l && p(l)
 	].filter(Boolean).join(", ");
-	return t("button", {
+	return k("button", {
 		type: "button",
-		"aria-current": r === a ? "true" : void 0,
-		title: u,
-		onClick: () => i(n),
+		"aria-current": n === a ? "true" : void 0,
+		title: d,
+		onClick: () => i(t),
 		children: [
-			t(ue, {
-				channel: l,
+			k(et, {
+				channel: u,
 				size: "small"
 			}),
-			t("span", {
+			k("span", {
 				class: "cut",
 				children: [
-					W(e) && t("b", { children: [z("history.open"), " "] }),
-					t(de, {
-						channel: l,
+					H(e) && k("b", { children: [L("history.open"), " "] }),
+					k(tt, {
+						channel: u,
 						bare: !0
 					}),
 					" ",
-					u
+					d
 				]
 			}),
-			t(un, { at: e.at })
+			k(un, { at: e.at })
 		]
 	});
 }
-var cn = new Map([["call", w], ["email", te]]);
-function ln({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
-	let o = k(!1), s = cn.get(n) ?? ne;
-	return t(d, { children: [t("button", {
+var cn = new Map([["call", ne], ["email", ae]]);
+function ln({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
+	let a = h(!1), o = cn.get(t) ?? se;
+	return k(u, { children: [k("button", {
 		type: "button",
-		"aria-expanded": o.value,
-		onClick: () => o.value = !o.value,
+		"aria-expanded": a.value,
+		onClick: () => a.value = !a.value,
 		children: [
-			t(s, { size: "small" }),
-			t("span", {
+			k(o, { size: "small" }),
+			k("span", {
 				class: "cut",
 				dir: "auto",
-				children: r
+				children: n
 			}),
-			t(un, { at: e })
+			k(un, { at: e })
 		]
-	}), o.value && t("p", {
+	}), a.value && k("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: t(R, { text: [
-			`${V(n)}: ${r}`,
-			i,
-			a
+		children: k(I, { text: [
+			`${z(t)}: ${n}`,
+			r,
+			i
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var un = ({ at: e }) => t("time", {
+var un = ({ at: e }) => k("time", {
 	dateTime: e,
-	title: oe(e),
-	children: I(e)
+	title: re(e),
+	children: x(e)
 });
 // src/contacts/sections/Links.tsx
-function dn({ session: n, revision: i }) {
-	let { data: a } = v(() => N("GET /v1/sessions/{session}/links", { path: { session: n } }), n, i);
-	return a.value?.links.length ? t("div", {
+function dn({ session: t, revision: n }) {
+	let { data: r } = b(() => d("GET /v1/sessions/{session}/links", { path: { session: t } }), t, n);
+	return r.value?.links.length ? k("div", {
 		class: "contact-links",
-		children: [a.value.links.map(({ name: n, title: r, url: i }) => t("a", {
+		children: [r.value.links.map(({ name: t, title: n, url: r }) => k("a", {
 			class: "button low",
-			href: i,
+			href: r,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [t(e, { size: "small" }), t("span", {
+			children: [k(e, { size: "small" }), k("span", {
 				class: "cut",
-				children: r
+				children: n
 			})]
-		}, n)), !a.value.verified && t("p", {
+		}, t)), !r.value.verified && k("p", {
 			class: "row small-text",
-			children: [t(r, { size: "small" }), z("links.unverified")]
+			children: [k(_, { size: "small" }), L("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
 var er = 2;
-function tr({ contact: e, readOnly: n }) {
-	let r = k(!1), i = k(!1), { busy: a, error: o, run: s } = F(), c = e.notes.data.value?.notes;
-	if (!c || n && c.length === 0) return null;
-	let l = i.value ? c : c.slice(0, er);
-	return t("section", {
+function tr({ contact: e, readOnly: t }) {
+	let n = h(!1), r = h(!1), { busy: i, error: a, run: o } = P(), s = e.notes.data.value?.notes;
+	if (!s || t && s.length === 0) return null;
+	let c = r.value ? s : s.slice(0, er);
+	return k("section", {
 		class: "contact-section contact-notes",
 		children: [
-			t("h2", { children: [z("notes.title"), !n && !r.value && t(h, {
+			k("h2", { children: [L("notes.title"), !t && !n.value && k(v, {
 				bare: !0,
 				small: !0,
-				icon: j,
-				"aria-label": z("notes.addLong"),
-				onClick: () => r.value = !0,
-				children: z("notes.add")
+				icon: O,
+				"aria-label": L("notes.addLong"),
+				onClick: () => n.value = !0,
+				children: L("notes.add")
 			})] }),
-			r.value && t(rr, {
-				busy: a.value,
+			n.value && k(rr, {
+				busy: i.value,
 				onSave: async (t) => {
-					(!t || await s(() => e.addNote(t))) && (r.value = !1);
+					(!t || await o(() => e.addNote(t))) && (n.value = !1);
 				},
-				onCancel: () => r.value = !1
+				onCancel: () => n.value = !1
 			}),
-			t(P, { text: o.value }),
-			l.map((r) => t(nr, {
-				note: r,
-				onDelete: r.deletable && !n ? () => void s(() => e.deleteNote(r.note_id)) : null
-			}, r.note_id)),
-			l.length < c.length && t(h, {
+			k(N, { text: a.value }),
+			c.map((n) => k(nr, {
+				note: n,
+				onDelete: n.deletable && !t ? () => void o(() => e.deleteNote(n.note_id)) : null
+			}, n.note_id)),
+			c.length < s.length && k(v, {
 				bare: !0,
 				small: !0,
-				onClick: () => i.value = !0,
-				children: z("showMore")
+				onClick: () => r.value = !0,
+				children: L("showMore")
 			})
 		]
 	});
 }
-function nr({ note: { text: e, author: n, at: r }, onDelete: i }) {
-	let a = k(!1), o = n.startsWith("agent:") ? A(n.slice(6)) : n.replace(/^key:/, "");
-	return t("div", {
+function nr({ note: { text: e, author: t, at: n }, onDelete: r }) {
+	let i = h(!1), a = t.startsWith("agent:") ? p(t.slice(6)) : t.replace(/^key:/, "");
+	return k("div", {
 		class: "saved-note",
-		children: [t(le, {
+		children: [k(de, {
 			text: e,
 			markdown: !0
-		}), t("div", {
+		}), k("div", {
 			class: "row",
-			children: [t("span", {
+			children: [k("span", {
 				class: "small-text soft grow",
 				children: [
-					o,
+					a,
 					", ",
-					I(r)
+					x(n)
 				]
-			}), i && t(h, {
+			}), r && k(v, {
 				small: !0,
-				...a.value ? {} : {
+				...i.value ? {} : {
 					bare: !0,
 					icon: l,
-					iconLabel: z("notes.delete")
+					iconLabel: L("notes.delete")
 				},
-				onClick: a.value ? i : () => a.value = !0,
-				onBlur: () => a.value = !1,
-				children: a.value && z("notes.confirm")
+				onClick: i.value ? r : () => i.value = !0,
+				onBlur: () => i.value = !1,
+				children: i.value && L("notes.confirm")
 			})]
 		})]
 	});
 }
-function rr({ busy: e, onSave: n, onCancel: r }) {
-	let i = b(null);
-	return s(() => i.current?.focus(), []), t("form", {
+function rr({ busy: e, onSave: t, onCancel: n }) {
+	let r = w(null);
+	return M(() => r.current?.focus(), []), k("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), n(i.current?.value.trim() ?? "");
+			e.preventDefault(), t(r.current?.value.trim() ?? "");
 		},
-		children: [t("textarea", {
-			ref: i,
+		children: [k("textarea", {
+			ref: r,
 			class: "field",
 			rows: 2,
 			dir: "auto",
-			"aria-label": z("notes.text")
-		}), t("div", {
+			"aria-label": L("notes.text")
+		}), k("div", {
 			class: "row",
-			children: [t(h, {
+			children: [k(v, {
 				type: "submit",
 				small: !0,
 				disabled: e,
-				children: z("save")
-			}), t(h, {
+				children: L("save")
+			}), k(v, {
 				bare: !0,
 				small: !0,
-				onClick: r,
-				children: M("form.cancel")
+				onClick: n,
+				children: j("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
-function ir({ title: e, contacts: n, action: r, onSelect: i, disabled: a }) {
-	return n.length === 0 ? null : t("section", {
+function ir({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
+	return t.length === 0 ? null : k("section", {
 		class: "contact-section",
-		children: [t("h2", { children: e }), t("ul", {
+		children: [k("h2", { children: e }), k("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: n.map((e) => t("li", {
+			children: t.map((e) => k("li", {
 				class: "row",
-				children: [t("div", {
+				children: [k("div", {
 					class: "grow",
-					children: [t("p", {
+					children: [k("p", {
 						class: "cut",
 						dir: "auto",
-						children: B(e)
-					}), t("p", {
+						children: R(e)
+					}), k("p", {
 						class: "cut small-text soft",
-						children: H(e)
+						children: B(e)
 					})]
-				}), i && t(h, {
+				}), r && k(v, {
 					small: !0,
-					disabled: a,
-					"aria-label": `${r}: ${B(e)}`,
-					onClick: () => i(e),
-					children: r
+					disabled: i,
+					"aria-label": `${n}: ${R(e)}`,
+					onClick: () => r(e),
+					children: n
 				})]
 			}, e.contact_id))
 		})]
 	});
 }
 // src/contacts/ContactPanel.tsx
-function ar({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: o, onOpen: s, children: c }) {
-	let l = k(null), { busy: u, error: m, run: _ } = F(), { value: v } = e.profile.data, { value: y } = e.profile.problem, b = v?.identifiers ?? [], x = v ? et(v, n?.attributes) : n?.attributes ?? {}, S = v?.attributes.name ?? n?.name ?? (v ? B(v) : ""), C = Object.entries(x).filter(([e, t]) => (e !== "name" || t !== S) && !U(e, t, b)), w = !v && y?.code === "not_allowed" && y.details.field === "through", T = v !== null && !a, E = (e) => () => l.value = e;
-	return t(d, { children: [
-		t("section", {
+function ar({ contact: e, conversation: t, status: n, actions: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
+	let c = h(null), { busy: l, error: d, run: f } = P(), { value: p } = e.profile.data, { value: _ } = e.profile.problem, y = p?.identifiers ?? [], b = p ? nt(p, t?.attributes) : t?.attributes ?? {}, x = p?.attributes.name ?? t?.name ?? (p ? R(p) : ""), S = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== x) && !V(e, t, y)), C = !p && _?.code === "not_allowed" && _.details.field === "through", w = p !== null && !i, T = (e) => () => c.value = e;
+	return k(u, { children: [
+		k("section", {
 			class: "contact-section contact-profile",
-			"data-contact": v?.contact_id,
+			"data-contact": p?.contact_id,
 			children: [
-				t("div", {
+				k("div", {
 					class: "row who",
 					children: [
-						t(p, {
-							name: S,
+						k(m, {
+							name: x,
 							class: "big"
 						}),
-						t("div", {
+						k("div", {
 							class: "grow",
-							children: [t("h2", {
+							children: [k("h2", {
 								dir: "auto",
-								children: S
-							}), r]
+								children: x
+							}), n]
 						}),
-						T && t(D, {
-							label: z("menu"),
-							icon: g,
+						w && k(ie, {
+							label: L("menu"),
+							icon: ee,
 							children: [
-								t(h, {
+								k(v, {
 									bare: !0,
-									onClick: E("edit"),
-									children: z("edit.title")
+									onClick: T("edit"),
+									children: L("edit.title")
 								}),
-								t(h, {
+								k(v, {
 									bare: !0,
-									onClick: E("find"),
-									children: z("merge.find")
+									onClick: T("find"),
+									children: L("merge.find")
 								}),
-								n && t(h, {
+								t && k(v, {
 									bare: !0,
-									onClick: E("link"),
-									children: z("link.title")
+									onClick: T("link"),
+									children: L("link.title")
 								})
 							]
 						})
 					]
 				}),
-				t("div", {
+				k("div", {
 					class: "contact-actions",
-					children: [i, v && t(Q, { of: { contact: v.contact_id } })]
+					children: [r, p && k(X, { of: { contact: p.contact_id } })]
 				}),
-				t("dl", {
+				k("dl", {
 					class: "facts",
 					children: [
-						t(nn, { identifiers: b }),
-						C.map(([e, n]) => t(tn, {
+						k($, { identifiers: y }),
+						S.map(([e, t]) => k(Q, {
 							name: e,
-							value: n
+							value: t
 						}, e)),
-						c
+						s
 					]
 				}),
-				t(ce, {
-					label: z("tags.title"),
-					addLabel: z("tags.add"),
-					tags: v?.tags ?? [],
-					available: f(n?.unit),
-					onChange: T ? (t) => void _(() => e.changeTags(t)) : void 0
+				k(ue, {
+					label: L("tags.title"),
+					addLabel: L("tags.add"),
+					tags: p?.tags ?? [],
+					available: g(t?.unit),
+					onChange: w ? (t) => void f(() => e.changeTags(t)) : void 0
 				}),
-				n && t(dn, {
-					session: n.session,
-					revision: n.revision
+				t && k(dn, {
+					session: t.session,
+					revision: t.revision
 				}),
-				w && !a && t("p", {
+				C && !i && k("p", {
 					class: "small-text soft",
-					children: z("notRouted")
+					children: L("notRouted")
 				}),
-				t(P, { text: m.value || (y && !a && !w ? ee(y) : "") })
+				k(N, { text: d.value || (_ && !i && !C ? D(_) : "") })
 			]
 		}),
-		t(ir, {
-			title: z("duplicates.title"),
-			contacts: v?.duplicates ?? [],
-			action: z("merge.go"),
-			onSelect: T ? (e) => l.value = { merge: e } : null
+		k(ir, {
+			title: L("duplicates.title"),
+			contacts: p?.duplicates ?? [],
+			action: L("merge.go"),
+			onSelect: w ? (e) => c.value = { merge: e } : null
 		}),
-		t(ir, {
-			title: z("members.title"),
-			contacts: v?.members ?? [],
-			action: z("members.split"),
-			disabled: u.value,
-			onSelect: T ? (t) => void _(() => e.split(t.contact_id)) : null
+		k(ir, {
+			title: L("members.title"),
+			contacts: p?.members ?? [],
+			action: L("members.split"),
+			disabled: l.value,
+			onSelect: w ? (t) => void f(() => e.split(t.contact_id)) : null
 		}),
-		t(on, {
+		k(on, {
 			contact: e,
-			session: n?.session,
-			selected: o,
-			onOpen: s
+			session: t?.session,
+			selected: a,
+			onOpen: o
 		}),
-		t(tr, {
+		k(tr, {
 			contact: e,
-			readOnly: a
+			readOnly: i
 		}),
-		t(or, {
+		k(or, {
 			contact: e,
-			conversation: n,
-			open: l.value,
-			onChange: (e) => l.value = e
+			conversation: t,
+			open: c.value,
+			onChange: (e) => c.value = e
 		})
 	] });
 }
-function or({ contact: e, conversation: n, open: r, onChange: i }) {
-	let { value: a } = e.profile.data, o = () => i(null);
-	if (!r || !a) return null;
-	if (r === "edit") return t(it, {
+function or({ contact: e, conversation: t, open: n, onChange: r }) {
+	let { value: i } = e.profile.data, a = () => r(null);
+	if (!n || !i) return null;
+	if (n === "edit") return k(ot, {
 		contact: e,
-		profile: a,
-		onClose: o
+		profile: i,
+		onClose: a
 	});
-	if (typeof r == "object") return t(lt, {
+	if (typeof n == "object") return k(dt, {
 		contact: e,
-		profile: a,
-		other: r.merge,
-		onClose: o
+		profile: i,
+		other: n.merge,
+		onClose: a
 	});
-	let s = async ({ contact_id: e }) => {
-		n && await Z(n.session, e), n?.onLinked?.(e), o();
-	}, c = r === "link";
-	return t(ct, {
-		title: z(c ? "link.title" : "merge.find"),
-		hint: c ? z("link.hint") : "",
-		action: z(c ? "link.go" : "merge.next"),
-		except: a.contact_id,
-		onSelect: c ? s : async (e) => i({ merge: e }),
-		onClose: o
+	let o = async ({ contact_id: e }) => {
+		t && await Y(t.session, e), t?.onLinked?.(e), a();
+	}, s = n === "link";
+	return k(ut, {
+		title: L(s ? "link.title" : "merge.find"),
+		hint: s ? L("link.hint") : "",
+		action: L(s ? "link.go" : "merge.next"),
+		except: i.contact_id,
+		onSelect: s ? o : async (e) => r({ merge: e }),
+		onClose: a
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function sr({ summary: e, conversation: r, actions: i, onOpen: a, onClose: o }) {
-	let { busy: s, error: c, run: l } = F(), u = async (t) => {
-		await l(() => Z(t, e.contact_id)) && o();
+function sr({ summary: e, conversation: n, actions: r, onOpen: a, onClose: o }) {
+	let { busy: s, error: c, run: l } = P(), u = async (t) => {
+		await l(() => Y(t, e.contact_id)) && o();
 	};
-	return t(n, {
-		label: B(e),
+	return k(i, {
+		label: R(e),
 		class: "form-dialog contact-dialog",
 		onClose: o,
-		children: [S.value ? t(cr, {
+		children: [T.value ? k(cr, {
 			id: e.contact_id,
-			actions: i,
+			actions: r,
 			onOpen: a
-		}) : t(lr, {
+		}) : k(lr, {
 			summary: e,
-			actions: i
-		}), t("div", {
+			actions: r
+		}), k("div", {
 			class: "contact-section",
-			children: [t(P, { text: c.value }), t("div", {
+			children: [k(N, { text: c.value }), k("div", {
 				class: "row actions",
-				children: [t(h, {
+				children: [k(v, {
 					onClick: o,
-					children: M("form.close")
-				}), r && t(h, {
+					children: j("form.close")
+				}), n && k(v, {
 					disabled: s.value,
-					onClick: () => void u(r.session),
-					children: t("span", {
+					onClick: () => void u(n.session),
+					children: k("span", {
 						class: "cut",
-						children: z("link.named", { name: m(r.name) })
+						children: L("link.named", { name: t(n.name) })
 					})
 				})]
 			})]
 		})]
 	});
 }
-function cr({ id: e, actions: n, onOpen: r }) {
-	return t(ar, {
-		contact: X(e),
-		actions: n,
-		onOpen: r
+function cr({ id: e, actions: t, onOpen: n }) {
+	return k(ar, {
+		contact: J(e),
+		actions: t,
+		onOpen: n
 	});
 }
 function lr({ summary: e, actions: n }) {
-	let r = B(e);
-	return t("section", {
+	let r = R(e);
+	return k("section", {
 		class: "contact-section",
 		children: [
-			t("div", {
+			k("div", {
 				class: "row who",
-				children: [t(p, {
+				children: [k(m, {
 					name: r,
 					class: "big"
-				}), t("div", {
+				}), k("div", {
 					class: "grow",
-					children: [t("h2", {
+					children: [k("h2", {
 						dir: "auto",
 						children: r
-					}), t("p", {
+					}), k("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(m).join(", ")
+						children: e.names.slice(1).map(t).join(", ")
 					})]
 				})]
 			}),
-			t("div", {
+			k("div", {
 				class: "contact-actions",
 				children: n
 			}),
-			t("dl", {
+			k("dl", {
 				class: "facts",
-				children: t(nn, { identifiers: e.identifiers })
+				children: k($, { identifiers: e.identifiers })
 			}),
-			t("p", {
+			k("p", {
 				class: "small-text soft",
-				children: z("summaryOnly")
+				children: L("summaryOnly")
 			})
 		]
 	});
 }
-export { Q as a, $ as i, ar as n, X as o, tn as r, Y as s, sr as t };
+export { X as a, Z as i, ar as n, J as o, Q as r, q as s, sr as t };

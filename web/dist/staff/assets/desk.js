@@ -1,10 +1,10 @@
-import { A as e, An as t, At as n, B as r, Bt as i, C as a, Ct as o, D as s, Dn as c, Dt as l, E as u, En as d, Et as f, F as p, Fn as m, Ft as h, Gn as g, Gt as _, H as v, Hn as y, Ht as b, I as x, In as S, It as C, J as w, Kn as T, Kt as E, L as ee, Ln as D, Lt as O, M as k, Mn as te, Mt as ne, N as re, Nn as ie, O as ae, On as A, Ot as oe, P as j, Pn as se, Qt as ce, R as le, Rn as M, Rt as N, S as ue, Sn as de, St as fe, T as pe, Tn as me, Tt as he, V as ge, Vn as P, Vt as F, W as _e, X as et, Xt as I, Zt as tt, _ as nt, _n as rt, _t as it, a as at, an as ot, b as st, c as ct, cn as lt, d as ut, dt, en as ft, f as pt, fn as mt, g as ht, gn as L, gt, h as _t, hn as en, in as R, j as z, jn as B, jt as V, k as tn, kt as nn, l as rn, lt as an, mn as on, mt as sn, nt as cn, o as ln, p as un, pn as dn, q as H, qn as fn, qt as pn, s as mn, st as hn, tn as gn, tt as _n, ut as er, vn as U, vt as tr, wt as nr, x as rr, xn as ir, xt as ar, y as or, yt as sr, zn as cr, zt as lr } from "./shared.js";
-import { _ as ur, a as dr, b as fr, d as pr, f as mr, g as hr, h as gr, l as _r, m as ei, n as ti, o as ni, p as ri, r as ii, s as ai, t as oi, u as si, v as ci, y as W } from "./channels.js";
-import { i as li, n as ui, o as di, r as fi, s as pi, t as mi } from "./contacts.js";
-import { n as hi, t as gi } from "./labels.js";
-import { C as _i, D as ea, E as ta, S as na, T as ra, _ as ia, a as aa, c as oa, g as sa, i as ca, m as la, n as ua, r as da, s as fa, t as pa, v as ma, w as ha, x as ga, y as _a } from "./talk.js";
+import { $t as e, A as t, An as n, At as r, B as i, Bn as a, Bt as o, C as s, Cn as c, Ct as l, D as u, Dn as d, Dt as f, E as p, Et as m, F as h, Fn as g, H as _, Ht as v, I as y, In as b, It as x, J as S, Jn as C, Jt as w, Kt as T, L as E, Ln as D, Lt as O, M as k, Mn as ee, Mt as A, N as te, Nn as j, Nt as ne, O as re, On as ie, Ot as ae, P as M, Pn as oe, Qt as se, R as ce, Rn as N, Rt as le, S as ue, Sn as de, St as fe, T as pe, Tt as me, Un as P, Ut as he, V as ge, Vn as _e, Vt as et, W as tt, Wn as nt, X as rt, Yn as it, Zt as F, _ as at, _n as I, _t as ot, a as st, an as L, b as ct, bt as lt, c as ut, ct as dt, d as ft, dt as pt, f as mt, ft as ht, g as gt, gn as _t, h as en, hn as tn, ht as nn, j as R, jt as z, k as rn, kn as an, kt as on, l as sn, ln as cn, mn as ln, nn as un, nt as dn, o as fn, on as pn, p as mn, pn as hn, q as B, qn as V, qt as gn, s as _n, tn as er, tt as tr, ut as nr, vn as rr, vt as ir, wt as ar, x as or, y as sr, yn as H, yt as cr, zn as U, zt as W } from "./shared.js";
+import { _ as lr, a as ur, b as dr, d as fr, f as pr, g as mr, h as hr, l as gr, m as _r, n as ei, o as ti, p as ni, r as ri, s as ii, t as ai, u as oi, v as si, y as G } from "./channels.js";
+import { i as ci, n as li, o as ui, r as di, s as fi, t as pi } from "./contacts.js";
+import { n as mi, t as hi } from "./labels.js";
+import { C as gi, D as _i, E as ea, S as ta, T as na, _ as ra, a as ia, c as aa, g as oa, i as sa, m as ca, n as la, r as ua, s as da, t as fa, v as pa, w as ma, x as ha, y as ga } from "./talk.js";
 // src/desk/i18n.ts
-var G = c({
+var K = an({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -251,7 +251,7 @@ var G = c({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => d(() => import("./desk-de.js"), [], import.meta.url) }), K = (e) => e || G("customer.unknown"), q = {
+}, { de: () => ie(() => import("./desk-de.js"), [], import.meta.url) }), q = (e) => e || K("customer.unknown"), J = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -270,174 +270,174 @@ var G = c({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, eo = [
+}, _a = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], to = new ft("localStorage", "holdfast.desk."), no = D(to.get("keys") ?? {}), J = (e) => no.value[e] ?? q[e];
-function ro(e, t) {
-	let n = Object.keys(q);
-	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
-	let { [e]: r, ...i } = no.value;
-	return no.value = t && t !== q[e] ? {
+], eo = new er("localStorage", "holdfast.desk."), to = U(eo.get("keys") ?? {}), Y = (e) => to.value[e] ?? J[e];
+function no(e, t) {
+	let n = Object.keys(J);
+	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
+	let { [e]: r, ...i } = to.value;
+	return to.value = t && t !== J[e] ? {
 		...i,
 		[e]: t
-	} : i, to.set("keys", no.value), !0;
+	} : i, eo.set("keys", to.value), !0;
 }
-var io = {
+var ro = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function ao({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function io({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = io[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ro[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function oo(e) {
-	let t = ao(e);
+function ao(e) {
+	let t = io(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(q).find((e) => J(e) === t);
+	let r = Object.keys(J).find((e) => Y(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function so({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return G("why.preferred");
-	let i = b(r);
+function oo({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return K("why.preferred");
+	let i = he(r);
 	return [
-		t > 1 ? G("why.first", {
+		t > 1 ? K("why.first", {
 			count: t,
-			idle: U(n)
-		}) : G("why.only"),
-		i && G("why.skills", { skills: i }),
-		e > 1 && G("why.expanded", { tier: e })
+			idle: H(n)
+		}) : K("why.only"),
+		i && K("why.skills", { skills: i }),
+		e > 1 && K("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function Y({ mode: e, from: t, nick: n }, r) {
-	return e ? G(`offer.${e}`, { name: t ? A(V(t)) : G("offer.colleague") }) : G(r, { name: r === "title.offer" ? K(n) : A(K(n)) });
+function X({ mode: e, from: t, nick: r }, i) {
+	return e ? K(`offer.${e}`, { name: t ? n(A(t)) : K("offer.colleague") }) : K(i, { name: i === "title.offer" ? q(r) : n(q(r)) });
 }
-function co({ offer: e, rings: t, onAccept: r, onDecline: i }) {
-	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m, channel: h } = e, g = e.note || e.summary || e.first, _ = Date.parse(d), v = Math.max(0, Math.ceil((_ - z.value) / 1e3)), y = K(a), b = [o && F(o), N(s)].filter((e, t, n) => e && n.indexOf(e) === t), x = u.map(V).join(", "), S = n("span", {
+function so({ offer: e, rings: t, onAccept: r, onDecline: i }) {
+	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m, channel: h } = e, g = e.note || e.summary || e.first, _ = Date.parse(d), y = Math.max(0, Math.ceil((_ - R.value) / 1e3)), b = q(a), x = [o && v(o), W(s)].filter((e, t, n) => e && n.indexOf(e) === t), C = u.map(A).join(", "), w = z("span", {
 		class: "left",
-		children: [v, n("span", {
+		children: [y, z("span", {
 			class: "unseen",
-			children: [" ", G("offer.left")]
+			children: [" ", K("offer.left")]
 		})]
-	}), C = n("div", {
+	}), T = z("div", {
 		class: "tide",
-		style: { "--t": (_ - z.value) / Math.max(1, _ - f) }
+		style: { "--t": (_ - R.value) / Math.max(1, _ - f) }
 	});
-	return t ? n("li", {
+	return t ? z("li", {
 		class: `offer rings ${p || m ? "explained" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			n("div", {
+			z("div", {
 				class: "row",
-				children: [n("div", {
+				children: [z("div", {
 					class: "grow",
-					children: [n("b", {
+					children: [z("b", {
 						dir: "auto",
-						children: y
-					}), n("p", {
+						children: b
+					}), z("p", {
 						class: "row small-text soft",
-						children: [h ? n(W, { channel: h }) : n(oe, { size: "small" }), n("span", {
+						children: [h ? z(G, { channel: h }) : z(on, { size: "small" }), z("span", {
 							class: "cut",
-							children: b.join(", ")
+							children: x.join(", ")
 						})]
 					})]
-				}), S]
+				}), w]
 			}),
-			p && n("b", { children: Y(e, "title.offer") }),
-			g && n("p", {
+			p && z("b", { children: X(e, "title.offer") }),
+			g && z("p", {
 				class: "first",
 				dir: "auto",
 				title: g,
 				children: g
 			}),
-			l && n("p", {
+			l && z("p", {
 				class: "small-text",
-				children: G("offer.afterwards")
+				children: K("offer.afterwards")
 			}),
-			!l && !p && (c || x) && n("p", {
+			!l && !p && (c || C) && z("p", {
 				class: "small-text soft",
 				children: [
-					c && G("offer.waits", { time: U(k(c)) }),
+					c && K("offer.waits", { time: H(k(c)) }),
 					" ",
-					x && G("offer.before", { names: A(x) })
+					C && K("offer.before", { names: n(C) })
 				]
 			}),
-			m && !p && n("p", {
+			m && !p && z("p", {
 				class: "small-text soft why-me",
 				children: [
-					n("b", { children: G("why.title") }),
+					z("b", { children: K("why.title") }),
 					" ",
-					so(m)
+					oo(m)
 				]
 			}),
-			n("div", {
+			z("div", {
 				class: "row",
-				children: [n(j, {
+				children: [z(M, {
 					primary: !0,
 					class: "grow",
 					onClick: r,
 					children: [
-						G("offer.accept"),
+						K("offer.accept"),
 						" ",
-						n("kbd", { children: J("accept") })
+						z("kbd", { children: Y("accept") })
 					]
-				}), n(j, {
+				}), z(M, {
 					onClick: i,
-					children: G("offer.decline")
+					children: K("offer.decline")
 				})]
 			}),
-			C
+			T
 		]
-	}) : n("li", {
+	}) : z("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			n("b", {
+			z("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [b.join(", "), g].filter(Boolean).join("\n"),
-				children: p ? `${G(`invite.${p}`)}: ${y}` : y
+				title: [x.join(", "), g].filter(Boolean).join("\n"),
+				children: p ? `${K(`invite.${p}`)}: ${b}` : b
 			}),
-			n(W, {
+			z(G, {
 				channel: h,
 				bare: !0
 			}),
-			S,
-			n(j, {
+			w,
+			z(M, {
 				small: !0,
-				"aria-label": G("offer.acceptWhom", { name: y }),
+				"aria-label": K("offer.acceptWhom", { name: b }),
 				onClick: r,
-				children: G("offer.accept")
+				children: K("offer.accept")
 			}),
-			n(j, {
+			z(M, {
 				bare: !0,
 				small: !0,
-				iconLabel: G("offer.declineWhom", { name: y }),
-				icon: w,
+				iconLabel: K("offer.declineWhom", { name: b }),
+				icon: S,
 				onClick: i
 			}),
-			C
+			T
 		]
 	});
 }
-function lo(e, t, n) {
+function co(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -467,7 +467,7 @@ function lo(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var uo = {
+var lo = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -497,13 +497,13 @@ var uo = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, fo = (e) => e.overdue !== null && X(e);
-function po(e, t, n) {
+}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, uo = (e) => e.overdue !== null && Z(e);
+function fo(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...uo,
+				...lo,
 				service: e,
 				channel: n,
 				unit: o,
@@ -514,23 +514,23 @@ function po(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return ts(e, t.party, n);
-		case "left": return ns(e, t, n);
+		case "joined": return es(e, t.party, n);
+		case "left": return ts(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: os(e.here, t.party, { away: t.type === "away" })
+			here: as(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return rs(e, t);
-		case "notice": return as(e, t);
-		case "attachment_pending": return rs(e, {
+		case "message": return ns(e, t);
+		case "notice": return is(e, t);
+		case "attachment_pending": return ns(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return ho(e, t.of, t.text, t.seq);
-		case "message_deleted": return ho(e, t.of, "");
-		case "message_redacted": return go(e, t);
+		case "message_edited": return mo(e, t.of, t.text, t.seq);
+		case "message_deleted": return mo(e, t.of, "");
+		case "message_redacted": return ho(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -542,7 +542,7 @@ function po(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: ss(e.data, t.set, t.removed)
+			data: os(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -556,7 +556,7 @@ function po(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return _o(e, t, n);
+		case "assigned": return go(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -578,9 +578,9 @@ function po(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? mo(r, t.at) : r;
+			return t.agent === n ? po(r, t.at) : r;
 		}
-		case "stopped": return mo(e, t.at);
+		case "stopped": return po(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -590,17 +590,17 @@ function po(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return es(e, t, n);
+		case "reply_deadline_missed": return _o(e, t, n);
 		default: return t.type, e;
 	}
 }
-var mo = (e, t) => e.phase === "done" ? e : {
+var po = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, ho = (e, t, n, r) => e.last && e.last.seq === t ? {
+}, mo = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
@@ -608,21 +608,21 @@ var mo = (e, t) => e.phase === "done" ? e : {
 		...r && { edit: r }
 	}
 } : e;
-function go(e, { of: t, ranges: n }) {
+function ho(e, { of: t, ranges: n }) {
 	let r = e.notes.map((e) => e.seq === t ? {
 		...e,
-		text: ht(e.text, n)
+		text: gt(e.text, n)
 	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
 	return {
 		...e,
 		notes: r,
 		last: a ? {
 			...i,
-			text: ht(i.text, n)
+			text: gt(i.text, n)
 		} : i
 	};
 }
-function _o(e, t, n) {
+function go(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -632,10 +632,10 @@ function _o(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function es(e, t, n) {
+function _o(e, t, n) {
 	let r = {
 		...e,
-		...lo(e, t, n)
+		...co(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -644,9 +644,9 @@ function es(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? mo(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? po(r, t.at) : r;
 }
-function ts(e, t, n) {
+function es(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -664,17 +664,17 @@ function ts(e, t, n) {
 		here: r
 	};
 }
-function ns(e, { party: t, reason: n, at: r }, i) {
+function ts(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? mo(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? po(o, r) : o;
 }
-function rs(e, t) {
-	let n = is(e, t);
+function ns(e, t) {
+	let n = rs(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -692,7 +692,7 @@ function rs(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function is(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+function rs(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
 	if (a !== void 0 && a !== "all") return e;
 	let s = e.here.get(n), c = {
 		...e,
@@ -713,37 +713,37 @@ function is(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) 
 		overdue: null
 	} : e;
 }
-function as(e, t) {
+function is(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : ho(e, t.attachment, t.name);
-	if (t.kind === "file") return rs(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : mo(e, t.attachment, t.name);
+	if (t.kind === "file") return ns(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return nt(t) ? {
+	if (t.kind !== "nick") return at(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = os(e.here, n, { nick: r });
+	let { nick: r } = t, i = as(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function os(e, t, n) {
+function as(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function ss(e, t = {}, n = []) {
+function os(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -752,51 +752,51 @@ function ss(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var cs = D(document.hasFocus()), ls = () => {
-	cs.value = document.hasFocus();
+var ss = U(document.hasFocus()), cs = () => {
+	ss.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, ls);
-document.addEventListener("visibilitychange", ls);
+for (let e of ["focus", "blur"]) window.addEventListener(e, cs);
+document.addEventListener("visibilitychange", cs);
 // src/desk/alarm/bell.ts
-var us = 3, ds = 120, fs = [[659, 0], [880, .16]], ps = D(!1), Z = null;
-function ms() {
-	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
-	let { state: e } = Z;
-	Z.resume().then(() => {
-		ps.value = !1;
-	}), ps.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var ls = 3, us = 120, ds = [[659, 0], [880, .16]], fs = U(!1), Q = null;
+function ps() {
+	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
+	let { state: e } = Q;
+	Q.resume().then(() => {
+		fs.value = !1;
+	}), fs.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function hs(e, t, n) {
-	if (!Z) return null;
-	let r = Z.createOscillator(), i = Z.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
+function ms(e, t, n) {
+	if (!Q) return null;
+	let r = Q.createOscillator(), i = Q.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
 }
-function gs(e, t) {
-	ms();
-	let n = Z?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ds); i += us) for (let [e, a] of fs) r.push(hs(n + i + a, e, t));
+function hs(e, t) {
+	ps();
+	let n = Q?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), us); i += ls) for (let [e, a] of ds) r.push(ms(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function _s(e) {
-	ms(), hs(Z?.currentTime ?? 0, 587, e / 2);
+function gs(e) {
+	ps(), ms(Q?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var ec = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${nn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, tc = {
-	calm: ec("#0b5f74", "#fff"),
-	unread: ec("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: ec("#d23a2b", "#fff")
+var _s = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${r}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, ec = {
+	calm: _s("#0b5f74", "#fff"),
+	unread: _s("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: _s("#d23a2b", "#fff")
 };
-function nc(e, t) {
+function tc(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== tc[e] && (n.href = tc[e]);
+	n && n.href !== ec[e] && (n.href = ec[e]);
 }
 // src/desk/alarm/tabs.ts
-var rc = class {
+var nc = class {
 	constructor(e) {
-		R(this, "isFirst", !navigator.locks), R(this, "id", lt()), R(this, "looked", new Set()), R(this, "channel", void 0), R(this, "ended", new AbortController());
+		L(this, "isFirst", !navigator.locks), L(this, "id", cn()), L(this, "looked", new Set()), L(this, "channel", void 0), L(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -818,36 +818,36 @@ var rc = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, ic = 1e4, ac = new ft("localStorage", "holdfast.desk."), Q = {
+}, rc = 1e4, ic = new er("localStorage", "holdfast.desk."), ac = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = D(ac.get("loudness") ?? "full");
+}, $ = U(ic.get("loudness") ?? "full");
 function oc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
 function sc(e) {
-	let t = new rc(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ms, { signal: r.signal });
+	let t = new nc(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ps, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? gs(r, Q[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? cc(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? hs(r, ac[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? cc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = S(() => {
+	}, a = N(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = m(() => [...e.conversations.value.values()].filter((t) => !cs.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = S(() => {
+	}), o = D(() => [...e.conversations.value.values()].filter((t) => !ss.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = N(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > ic && (c = Date.now(), _s(Q[$.peek()])), s = n;
-	}), u = m(() => [...e.conversations.value.values()].filter(({ facts: e }) => fo(e.value)).length), d = u.peek(), f = S(() => {
-		u.value > d && e.isSettled && t.isFirst && _s(Q[$.peek()]), d = u.value;
-	}), p = S(() => {
+		n > s && e.isSettled && t.isFirst && Date.now() - c > rc && (c = Date.now(), gs(ac[$.peek()])), s = n;
+	}), u = D(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), d = u.peek(), f = N(() => {
+		u.value > d && e.isSettled && t.isFirst && gs(ac[$.peek()]), d = u.value;
+	}), p = N(() => {
 		let [t] = e.offers.value;
-		if (t) return nc("rings", Y(t, "title.offer"));
+		if (t) return tc("rings", X(t, "title.offer"));
 		let n = o.value;
-		nc(n ? "unread" : "calm", n ? G("title.unread", { count: n }) : G("title.calm"));
+		tc(n ? "unread" : "calm", n ? K("title.unread", { count: n }) : K("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -863,7 +863,7 @@ function sc(e) {
 function cc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = Y(e, "notify.offer");
+	let i = X(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -889,148 +889,148 @@ function uc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? G(t[e]) : e;
+	return Object.hasOwn(t, e) ? K(t[e]) : e;
 }
-var dc = () => h.value?.reasons.length ? h.value.reasons : lc;
+var dc = () => x.value?.reasons.length ? x.value.reasons : lc;
 function fc({ desk: e, onCommands: t }) {
-	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? G("own.ready") : G("own.notReady")}${!a && r?.reason && !i ? `: ${uc(r.reason)}` : ""}`;
-	return n("header", { children: [
-		n("span", {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? K("own.ready") : K("own.notReady")}${!i && n?.reason && !r ? `: ${uc(n.reason)}` : ""}`;
+	return z("header", { children: [
+		z("span", {
 			class: "own",
-			children: [n(j, {
+			children: [z(M, {
 				id: "ready",
 				small: !0,
-				"aria-pressed": a,
-				title: G(a ? "own.rest" : "own.go"),
+				"aria-pressed": i,
+				title: K(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					oc(), e.go(a ? "not_ready" : "ready");
+					oc(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [n("span", { class: `dot ${a && o ? "on" : ""}` }), n("span", {
+				children: [z("span", { class: `dot ${i && a ? "on" : ""}` }), z("span", {
 					class: "cut",
-					children: o || !r ? n("b", { children: s }) : G("own.unsure", { state: s })
+					children: a || !n ? z("b", { children: o }) : K("own.unsure", { state: o })
 				})]
-			}), n(pt, {
-				label: G("own.menu"),
-				icon: et,
-				children: [n(j, {
+			}), z(mt, {
+				label: K("own.menu"),
+				icon: rt,
+				children: [z(M, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: G("own.ready")
-				}), dc().map((t) => n(j, {
+					children: K("own.ready")
+				}), dc().map((t) => z(M, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						G("own.notReady"),
+						K("own.notReady"),
 						": ",
 						uc(t)
 					]
 				}, t))]
 			})]
 		}),
-		n("span", { class: "grow" }),
-		n(j, {
+		z("span", { class: "grow" }),
+		z(M, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: it,
+			icon: ir,
 			onClick: t,
-			children: [n("span", {
+			children: [z("span", {
 				class: "unseen",
-				children: G("commands.title")
-			}), n("kbd", { children: J("commands") })]
+				children: K("commands.title")
+			}), z("kbd", { children: Y("commands") })]
 		})
 	] });
 }
 function pc({ desk: e }) {
-	let { state: t, reason: r } = e.own.value ?? {};
-	return t !== "not_ready" || r !== "no_answer" ? null : n("div", {
+	let { state: t, reason: n } = e.own.value ?? {};
+	return t !== "not_ready" || n !== "no_answer" ? null : z("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [n("p", { children: G("own.noAnswer") }), n(j, {
+		children: [z("p", { children: K("own.noAnswer") }), z(M, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: G("own.go")
+			children: K("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
 var mc = "agent ", hc = "queue ", gc = "step ";
 function _c(e) {
-	let { value: t } = h;
+	let { value: t } = x;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
 		value: hc + e,
-		label: N(e),
-		group: G("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== I.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		label: W(e),
+		group: K("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== F.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
 		value: mc + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(N).join(", ")].filter(Boolean).join(" · "),
-		group: G("transfer.colleague")
-	})), a = (i(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		hint: [t && t !== e && e, n.map(W).join(", ")].filter(Boolean).join(" · "),
+		group: K("transfer.colleague")
+	})), i = (et(e)?.steps ?? []).map(({ step: e, title: t }) => ({
 		value: gc + e,
 		label: t,
-		group: G("transfer.step")
+		group: K("transfer.step")
 	}));
 	return [
 		...n,
-		...a,
+		...i,
 		...r
 	];
 }
 var el = "transfer";
 function tl({ one: e }) {
-	let t = B(""), r = B(""), i = e.draft("transfer"), a = B(!0), o = _c(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(gc)), c = (n) => {
-		let s = new FormData(n), c = String(s.get("target") ?? "").trim(), l = aa(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (o.length && !l) {
-			let e = o.map(({ label: e }) => A(e)).slice(0, 8);
-			r.value = G("transfer.unknown", {
-				name: A(c),
+	let t = j(""), r = j(""), i = e.draft("transfer"), a = j(!0), o = _c(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(gc)), c = (s) => {
+		let c = new FormData(s), l = String(c.get("target") ?? "").trim(), u = ia(o, l) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === l.toLowerCase());
+		if (o.length && !u) {
+			let e = o.map(({ label: e }) => n(e)).slice(0, 8);
+			r.value = K("transfer.unknown", {
+				name: n(l),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let u = function(e, t) {
+		let d = function(e, t) {
 			return e.startsWith(gc) ? {
 				step: e.slice(5),
 				return: t
 			} : e.startsWith(mc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(l?.value ?? `${s.get("kind")} ${c}`, a.value);
+		}(u?.value ?? `${c.get("kind")} ${l}`, a.value);
 		e.forget("transfer"), i.value.trim() && e.model.thread.post({
 			op: "note",
 			text: i.value.trim()
 		}), e.model.thread.post({
 			op: "transfer",
-			...u
-		}), i.value = "", t.value = "", r.value = "", n.closest("[popover]")?.hidePopover();
+			...d
+		}), i.value = "", t.value = "", r.value = "", s.closest("[popover]")?.hidePopover();
 	};
-	return n(pt, {
+	return z(mt, {
 		id: el,
-		label: G("transfer.go"),
-		icon: fe,
+		label: K("transfer.go"),
+		icon: l,
 		worded: !0,
 		form: !0,
-		children: n("form", {
+		children: z("form", {
 			class: "transfer",
 			onSubmit: (e) => {
 				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!h.value && n(p, {
-					label: G("transfer.kind"),
+				!x.value && z(h, {
+					label: K("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: G("transfer.queue")
+						label: K("transfer.queue")
 					}, {
 						value: "agent",
-						label: G("transfer.colleague")
+						label: K("transfer.colleague")
 					}]
 				}),
-				n(da, {
+				z(ua, {
 					name: "target",
-					label: G(s ? "transfer.toOrStep" : h.value ? "transfer.to" : "transfer.name"),
+					label: K(s ? "transfer.toOrStep" : x.value ? "transfer.to" : "transfer.name"),
 					choices: o,
 					text: t.value,
 					onText: (e) => {
@@ -1038,25 +1038,25 @@ function tl({ one: e }) {
 					},
 					trouble: r.value
 				}),
-				aa(o, t.value)?.value.startsWith(gc) && n("label", {
+				ia(o, t.value)?.value.startsWith(gc) && z("label", {
 					class: "row",
-					children: [n("input", {
+					children: [z("input", {
 						type: "checkbox",
 						checked: a.value,
 						onChange: ({ currentTarget: e }) => a.value = e.checked
-					}), G("transfer.return")]
+					}), K("transfer.return")]
 				}),
-				n(p, {
-					label: G("transfer.note"),
+				z(h, {
+					label: K("transfer.note"),
 					name: "word",
 					lines: 2,
 					value: i.value,
 					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				n(j, {
+				z(M, {
 					type: "submit",
 					primary: !0,
-					children: G("transfer.go")
+					children: K("transfer.go")
 				})
 			]
 		})
@@ -1065,64 +1065,64 @@ function tl({ one: e }) {
 // src/desk/side/Finish.tsx
 var nl = "finish";
 function rl({ one: e, hidden: t }) {
-	let { service: r, disposition: i } = e.facts.value, a = B(""), o = function(e) {
-		return (h.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+	let { service: r, disposition: i } = e.facts.value, a = j(""), s = function(e) {
+		return (x.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: lr(e)
+			label: o(e)
 		}));
-	}(r), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = aa(o, n);
-		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => A(e)).slice(0, 8);
-			a.value = G("finish.unknown", {
-				name: A(n),
+	}(r), c = e.draft("result"), l = e.draft("finish"), u = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), f = (t) => {
+		let r = String(new FormData(t).get("disposition") ?? "").trim(), i = ia(s, r);
+		if (r && s.length && !i) {
+			let e = s.map(({ label: e }) => n(e)).slice(0, 8);
+			a.value = K("finish.unknown", {
+				name: n(r),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
+		let o = i?.value ?? r, c = String(new FormData(t).get("note") ?? "").trim();
 		e.model.thread.post({
 			op: "conclude",
-			...i ? { disposition: i } : {},
-			...s ? { note: s } : {}
+			...o ? { disposition: o } : {},
+			...c ? { note: c } : {}
 		});
 	};
-	return n("section", {
+	return z("section", {
 		hidden: t,
-		children: [n("h2", { children: G("finish.title") }), n("form", {
+		children: [z("h2", { children: K("finish.title") }), z("form", {
 			id: nl,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
+				e.preventDefault(), f(e.currentTarget);
 			},
 			children: [
-				n(da, {
+				z(ua, {
 					name: "disposition",
-					label: G("finish.result"),
-					choices: o,
-					text: s.value,
-					hint: i && lr(i),
+					label: K("finish.result"),
+					choices: s,
+					text: c.value,
+					hint: i && o(i),
 					onText: (e) => {
-						s.value = e, a.value = "";
+						c.value = e, a.value = "";
 					},
 					trouble: a.value
 				}),
-				n(p, {
-					label: G("finish.note"),
+				z(h, {
+					label: K("finish.note"),
 					name: "note",
 					lines: 2,
-					value: c.value,
-					onInput: ({ currentTarget: e }) => c.value = e.value
+					value: l.value,
+					onInput: ({ currentTarget: e }) => l.value = e.value
 				}),
-				n(j, {
+				z(M, {
 					type: "submit",
-					icon: _e,
-					disabled: l,
+					icon: tt,
+					disabled: u,
 					children: [
-						l ? me("talk.sending") : G("finish.go"),
+						u ? d("talk.sending") : K("finish.go"),
 						" ",
-						n("kbd", { children: J("finish") })
+						z("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -1133,7 +1133,7 @@ function rl({ one: e, hidden: t }) {
 function il(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: G(`colleague.${e}Whom`, { name: V(r) }),
+		label: K(`colleague.${e}Whom`, { name: A(r) }),
 		run: t
 	});
 	return [
@@ -1153,111 +1153,111 @@ function il(e, { consult: t, mode: n, agent: r }) {
 	];
 }
 function al({ one: e, consult: t }) {
-	let r = [
+	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return n("div", {
+	return z("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": V(t.agent),
-		children: il(e, t).map(({ name: e, label: t, run: i }) => n(j, {
+		"aria-label": A(t.agent),
+		children: il(e, t).map(({ name: e, label: t, run: r }) => z(M, {
 			small: !0,
 			title: t,
-			disabled: r,
-			onClick: i,
-			children: G(`colleague.${e}`)
+			disabled: n,
+			onClick: r,
+			children: K(`colleague.${e}`)
 		}, e))
 	});
 }
-function ol({ one: e, consult: { consult: t, mode: r, target: i } }) {
-	let a = oa(i);
-	return n("li", { children: [
-		n(re, { icon: H }),
-		n("span", {
+function ol({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = aa(r);
+	return z("li", { children: [
+		z(te, { icon: B }),
+		z("span", {
 			class: "grow cut",
-			children: a
+			children: i
 		}),
-		n("span", {
+		z("span", {
 			class: "small-text soft",
-			children: G(`people.invited.${r}`)
+			children: K(`people.invited.${n}`)
 		}),
-		X(e.facts.value) && n(j, {
+		Z(e.facts.value) && z(M, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("colleague.cancelWhom", { name: a }),
+			"aria-label": K("colleague.cancelWhom", { name: i }),
 			onClick: () => e.request({
 				op: "end_consult",
 				consult: t
 			}),
-			children: G("notes.later")
+			children: K("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
 var sl = 10;
 function cl(e) {
-	let t = h.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+	let t = x.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
 function ll({ desk: e }) {
 	let t = cl(e);
-	return n(T, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((r) => {
-		let i = t.filter((e) => e.queue === r), a = G("pull.title", { queue: N(r) });
-		return n("section", {
-			"aria-label": a,
-			children: [n("h2", { children: [
-				n("b", { children: a }),
+	return z(C, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = K("pull.title", { queue: W(n) });
+		return z("section", {
+			"aria-label": i,
+			children: [z("h2", { children: [
+				z("b", { children: i }),
 				" ",
-				i.length,
+				r.length,
 				" ",
-				i.length > 1 && n("span", { children: G("list.longest") })
-			] }), n("ul", { children: i.slice(0, sl).map((t) => n(ul, {
+				r.length > 1 && z("span", { children: K("list.longest") })
+			] }), z("ul", { children: r.slice(0, sl).map((t) => z(ul, {
 				desk: e,
 				row: t
 			}, t.session)) })]
-		}, r);
+		}, n);
 	}) });
 }
-function ul({ desk: e, row: { session: t, nick: r, since: i, overdue: a, channel: o } }) {
-	let s = K(r);
-	return n("li", {
+function ul({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+	let o = q(n);
+	return z("li", {
 		class: "takeable",
-		children: [n("div", {
-			class: `line brief ${a ? "hot" : ""}`,
+		children: [z("div", {
+			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				n(H, {}),
-				n("span", {
+				z(B, {}),
+				z("span", {
 					class: "name",
 					children: [
-						n("b", {
+						z("b", {
 							class: "cut",
 							dir: "auto",
-							children: s
+							children: o
 						}),
-						n(W, {
-							channel: o,
+						z(G, {
+							channel: a,
 							bare: !0
 						}),
-						a && n("span", {
+						i && z("span", {
 							class: "overdue",
-							children: G("line.overdue")
+							children: K("line.overdue")
 						})
 					]
 				}),
-				n("span", {
+				z("span", {
 					class: "time",
-					children: U(k(i))
+					children: H(k(r))
 				})
 			]
-		}), n(j, {
+		}), z(M, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("pull.takeWhom", { name: s }),
+			"aria-label": K("pull.takeWhom", { name: o }),
 			disabled: e.pulling.value.has(t),
 			onClick: () => void e.pull(t),
-			children: G("pull.take")
+			children: K("pull.take")
 		})]
 	});
 }
@@ -1271,10 +1271,10 @@ function fl(e, { unit: t, here: n }, r) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: N(e),
-				hint: G("transfer.queue"),
+				label: W(e),
+				hint: K("transfer.queue"),
 				target: { queue: e },
-				status: G("invite.available", { count: n }),
+				status: K("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
@@ -1286,90 +1286,90 @@ function pl(e) {
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [b(r), i.map(N).join(", ")].filter(Boolean).join(" · "),
+		hint: [he(r), i.map(W).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
 		status: ml(e),
 		disabled: dl(e)
 	};
 }
 function ml({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? G("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${G(e === "ready" ? "own.ready" : "own.notReady")} · ${G("invite.load", {
+	return e === "signed_out" ? K("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${K(e === "ready" ? "own.ready" : "own.notReady")} · ${K("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
 function hl(e) {
-	return e.code === "not_signed_in" ? G("invite.notSignedIn") : e.code === "at_capacity" ? G("invite.atCapacity") : a(e);
+	return e.code === "not_signed_in" ? K("invite.notSignedIn") : e.code === "at_capacity" ? K("invite.atCapacity") : s(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
 var gl = ["consult", "conference"], _l = 50, eu = 3e3;
 function tu({ one: e, onClose: t }) {
-	let r = B(""), i = B(""), a = B("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = rr(hl);
-	g(() => {
-		O();
-		let e = setInterval(O, eu);
+	let r = j(""), i = j(""), a = j("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = or(hl);
+	V(() => {
+		le();
+		let e = setInterval(le, eu);
 		return () => clearInterval(e);
 	}, []);
-	let d = e.facts.value, f = ca(fl(h.value, d, I.value?.agent ?? ""), r.value).slice(0, _l), m = f.filter(({ disabled: e }) => !e), _ = m.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? m[0] : void 0), v = async ({ target: n }) => {
+	let u = e.facts.value, d = sa(fl(x.value, u, F.value?.agent ?? ""), r.value).slice(0, _l), f = d.filter(({ disabled: e }) => !e), m = f.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? f[0] : void 0), g = async ({ target: n }) => {
 		let r = {
-			id: lt(),
+			id: cn(),
 			...n,
 			mode: a.value,
 			...o.value.trim() ? { note: o.value.trim() } : {}
 		};
-		await l(() => tt("POST /v1/sessions/{session}/consults", {
+		await l(() => se("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
 		})) && (o.value = "", t());
 	};
-	return n(pe, {
-		title: G("invite.long"),
-		action: G("invite.go"),
-		disabled: !_ || s.value,
+	return z(pe, {
+		title: K("invite.long"),
+		action: K("invite.go"),
+		disabled: !m || s.value,
 		error: c.value,
-		onSubmit: () => _ && void v(_),
+		onSubmit: () => m && void g(m),
 		onClose: t,
 		children: [
-			n(p, {
-				label: G("invite.find"),
+			z(h, {
+				label: K("invite.find"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => r.value = e.value
 			}),
-			n("fieldset", {
+			z("fieldset", {
 				class: "options",
-				children: [n("legend", {
+				children: [z("legend", {
 					class: "unseen",
-					children: G("invite.whom")
-				}), n("div", {
+					children: K("invite.whom")
+				}), z("div", {
 					class: "scrolls",
-					children: [f.map((e) => n(u, {
+					children: [d.map((e) => z(p, {
 						name: "invitee",
 						value: e.value,
-						checked: e === _,
+						checked: e === m,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
 						onSelect: () => i.value = e.value,
 						children: e.label
-					}, e.value)), f.length === 0 && n("p", {
+					}, e.value)), d.length === 0 && z("p", {
 						class: "soft",
-						children: dn("choose.none")
+						children: ln("choose.none")
 					})]
 				})]
 			}),
-			n("fieldset", {
+			z("fieldset", {
 				class: "options",
-				children: [n("legend", { children: G("invite.mode") }), gl.map((e) => n(u, {
+				children: [z("legend", { children: K("invite.mode") }), gl.map((e) => z(p, {
 					name: "mode",
 					value: e,
 					checked: a.value === e,
-					detail: G(`invite.${e}Hint`, { name: A(K(d.nick)) }),
+					detail: K(`invite.${e}Hint`, { name: n(q(u.nick)) }),
 					onSelect: () => a.value = e,
-					children: G(`invite.${e}`)
+					children: K(`invite.${e}`)
 				}, e))]
 			}),
-			n(p, {
-				label: G("invite.note"),
+			z(h, {
+				label: K("invite.note"),
 				lines: 2,
 				value: o.value,
 				onInput: ({ currentTarget: e }) => o.value = e.value
@@ -1394,87 +1394,87 @@ var ou = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString(
 // src/desk/parking/Park.tsx
 function su({ one: e }) {
 	let t = e.isPending("park");
-	return n("section", {
+	return z("section", {
 		class: "park",
-		"aria-label": G("park.go"),
-		children: [n("p", {
+		"aria-label": K("park.go"),
+		children: [z("p", {
 			class: "small-text soft",
-			children: G("park.hint")
-		}), n("div", {
+			children: K("park.hint")
+		}), z("div", {
 			class: "row",
-			children: [au(z.value).slice(0, 2).map((r, i) => n(j, {
+			children: [au(R.value).slice(0, 2).map((n, r) => z(M, {
 				small: !0,
 				class: "grow",
 				disabled: t,
-				"aria-label": G("park.until", { due: L(r, z.value) }),
-				onClick: () => e.park({ due: new Date(r).toISOString() }),
-				children: L(r, z.value)
-			}, i)), n(j, {
+				"aria-label": K("park.until", { due: I(n, R.value) }),
+				onClick: () => e.park({ due: new Date(n).toISOString() }),
+				children: I(n, R.value)
+			}, r)), z(M, {
 				small: !0,
-				icon: v,
-				iconLabel: G("park.options"),
+				icon: _,
+				iconLabel: K("park.options"),
 				onClick: () => e.dialog.value = "park"
 			})]
 		})]
 	});
 }
 function cu({ one: e, onClose: t }) {
-	let r = M(() => ot.now(), []), a = (i(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, o = B(ou(r + a)), s = e.draft("park"), c = E.value.map(({ workbin: e }) => ({
+	let n = a(() => pn.now(), []), r = (et(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = j(ou(n + r)), o = e.draft("park"), s = gn.value.map(({ workbin: e }) => ({
 		value: e,
-		label: _(e)
+		label: T(e)
 	}));
-	return n(pe, {
-		title: G("park.long"),
-		action: G("park.go"),
+	return z(pe, {
+		title: K("park.long"),
+		action: K("park.go"),
 		onSubmit: (n) => {
-			let [r, i] = [String(n.get("workbin") ?? ""), s.value.trim()];
+			let [r, a] = [String(n.get("workbin") ?? ""), o.value.trim()];
 			e.park({
-				due: new Date(o.value).toISOString(),
+				due: new Date(i.value).toISOString(),
 				on_due: n.get("on_due"),
 				...r ? { workbin: r } : {},
-				...i ? { note: i } : {}
+				...a ? { note: a } : {}
 			}), t();
 		},
 		onClose: t,
 		children: [
-			n(p, {
-				label: G("park.due"),
+			z(h, {
+				label: K("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: ou(r + 6e4),
-				max: ou(r + iu),
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				min: ou(n + 6e4),
+				max: ou(n + iu),
+				value: i.value,
+				onInput: ({ currentTarget: e }) => i.value = e.value
 			}),
-			n("div", {
+			z("div", {
 				class: "row presets",
-				children: au(r).map((e, t) => n(j, {
+				children: au(n).map((e, t) => z(M, {
 					small: !0,
-					onClick: () => o.value = ou(e),
-					children: L(e, r)
+					onClick: () => i.value = ou(e),
+					children: I(e, n)
 				}, t))
 			}),
-			c.length > 0 && n(p, {
-				label: G("park.workbin"),
+			s.length > 0 && z(h, {
+				label: K("park.workbin"),
 				name: "workbin",
-				choices: c
+				choices: s
 			}),
-			n(p, {
-				label: G("park.onDue"),
+			z(h, {
+				label: K("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: G("park.route")
+					label: K("park.route")
 				}, {
 					value: "close",
-					label: G("park.close")
+					label: K("park.close")
 				}]
 			}),
-			n(p, {
-				label: G("park.note"),
+			z(h, {
+				label: K("park.note"),
 				lines: 2,
-				value: s.value,
-				onInput: ({ currentTarget: e }) => s.value = e.value
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
 			})
 		]
 	});
@@ -1484,7 +1484,7 @@ var lu = 5;
 async function uu(e, t) {
 	let n = [], r = "";
 	for (let i = 0; i < lu && (i === 0 || r); i += 1) {
-		let i = await pn("GET /v1/threads/{thread}", {
+		let i = await w("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1497,22 +1497,22 @@ async function uu(e, t) {
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
 function du({ one: e, thread: t }) {
-	let { data: r } = ue(() => uu(t, e.session), e.session);
-	return r.value?.length ? n("nav", {
+	let { data: n } = ue(() => uu(t, e.session), e.session);
+	return n.value?.length ? z("nav", {
 		class: "thread row",
-		"aria-label": G("thread.title"),
-		children: [n("span", {
+		"aria-label": K("thread.title"),
+		children: [z("span", {
 			class: "small-text soft",
-			children: G("thread.title")
-		}), r.value.map((t) => n(j, {
+			children: K("thread.title")
+		}), n.value.map((t) => z(M, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 			onClick: () => e.past.value = t,
 			children: [
-				ir(t.started),
+				de(t.started),
 				" ",
-				de(t.started)
+				c(t.started)
 			]
 		}, t.session))]
 	}) : null;
@@ -1520,52 +1520,52 @@ function du({ one: e, thread: t }) {
 // src/desk/sheet/Done.tsx
 function fu({ desk: e, one: t, name: r, onFinish: i }) {
 	let { phase: a } = t.facts.value;
-	return a === "taking" ? n("p", {
+	return a === "taking" ? z("p", {
 		class: "done",
-		children: G("done.taking", { name: A(r) })
-	}) : a === "wrap-up" ? n("div", {
+		children: K("done.taking", { name: n(r) })
+	}) : a === "wrap-up" ? z("div", {
 		class: "done row",
-		children: [n("span", {
+		children: [z("span", {
 			class: "grow",
-			children: G("done.file")
-		}), n(j, {
+			children: K("done.file")
+		}), z(M, {
 			primary: !0,
 			class: "fold",
 			onClick: i,
-			children: G("finish.go")
+			children: K("finish.go")
 		})]
-	}) : n(pu, {
+	}) : z(pu, {
 		desk: e,
 		one: t
 	});
 }
 function pu({ desk: e, one: { session: t, facts: r } }) {
-	let { disposition: i, parked: a, nick: o } = r.value, s = e.workbins.find(t)?.unread, c = i ? G("done.as", { result: A(lr(i)) }) : G("done.done"), l = P(null);
-	g(() => {
-		document.activeElement === document.body && l.current?.querySelector("button")?.focus();
+	let { disposition: i, parked: a, nick: s } = r.value, c = e.workbins.find(t)?.unread, l = i ? K("done.as", { result: n(o(i)) }) : K("done.done"), u = P(null);
+	V(() => {
+		document.activeElement === document.body && u.current?.querySelector("button")?.focus();
 	}, []);
-	let u = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return n("div", {
-		ref: l,
+	let d = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return z("div", {
+		ref: u,
 		class: "done row",
 		children: [
-			n("span", {
+			z("span", {
 				class: "grow",
-				children: a ? G("done.parked", { due: L(a.due) }) : s ? G("workbin.wrote", { name: A(K(o)) }) : c
+				children: a ? K("done.parked", { due: I(a.due) }) : c ? K("workbin.wrote", { name: n(q(s)) }) : l
 			}),
-			u && n(j, {
+			d && z(M, {
 				primary: !0,
-				onClick: () => e.choose(u.session),
-				children: G("done.next", { name: A(K(u.facts.value.nick)) })
+				onClick: () => e.choose(d.session),
+				children: K("done.next", { name: n(q(d.facts.value.nick)) })
 			}),
-			n(j, {
+			z(M, {
 				onClick: () => e.close(t),
-				children: G("done.close")
+				children: K("done.close")
 			}),
-			(a || s) && n(j, {
+			(a || c) && z(M, {
 				disabled: e.pulling.value.has(t),
 				onClick: () => void e.pull(t),
-				children: G("workbin.resume")
+				children: K("workbin.resume")
 			})
 		]
 	});
@@ -1578,68 +1578,68 @@ var mu = (e, t) => {
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : fa(e, t);
-		case "concluded": return e.agent === I.value?.agent ? null : fa(e, t);
-		case "disposition": return fa({
+		case "joined": return e.party.role === "customer" ? null : da(e, t);
+		case "concluded": return e.agent === F.value?.agent ? null : da(e, t);
+		case "disposition": return da({
 			...e,
-			code: lr(e.code)
+			code: o(e.code)
 		}, t);
-		default: return fa(e, t);
+		default: return da(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
 function hu({ one: e, isServing: t }) {
-	return n(pt, {
-		label: G("more.title"),
-		icon: an,
-		children: [t && n(j, {
+	return z(mt, {
+		label: K("more.title"),
+		icon: nr,
+		children: [t && z(M, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: G("more.close")
-		}), n(j, {
+			children: K("more.close")
+		}), z(M, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: G(t ? "more.leave" : "more.leaveCoaching")
+			children: K(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
 function gu({ one: e, past: t }) {
-	return n(T, { children: [n("p", {
+	return z(C, { children: [z("p", {
 		class: "notice quiet",
-		children: [n("span", {
+		children: [z("span", {
 			class: "grow",
-			children: G("past.title", {
-				service: F(t.service),
-				day: en(t.started)
+			children: K("past.title", {
+				service: v(t.service),
+				day: _t(t.started)
 			})
-		}), n(j, {
+		}), z(M, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: G("past.back")
+			children: K("past.back")
 		})]
-	}), n(_u, {
+	}), z(_u, {
 		session: t.session,
 		through: e.session
 	}, t.session)] });
 }
 function _u({ session: e, through: t }) {
-	let r = B(null), i = B("");
-	return g(() => (pa(e, t).then((e) => r.value = e, (e) => i.value = e instanceof gn ? a(e.details) : String(e)), () => r.peek()?.dispose()), [e]), r.value ? n(oi, {
-		model: r.value,
+	let n = j(null), r = j("");
+	return V(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof un ? s(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? z(ai, {
+		model: n.value,
 		describe: mu
-	}) : n("p", {
+	}) : z("p", {
 		class: "roll waits",
 		role: "status",
-		children: i.value || G("past.loads")
+		children: r.value || K("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
 var ed = (e) => JSON.parse(e);
 function td({ name: e }) {
-	return n("p", {
+	return z("p", {
 		class: "row grow",
-		children: [n(cn, {}), n("span", {
+		children: [z(dn, {}), z("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
@@ -1647,13 +1647,13 @@ function td({ name: e }) {
 	});
 }
 function nd({ file: e }) {
-	return e.value ? n("div", {
+	return e.value ? z("div", {
 		class: "row attached",
-		children: [n(td, { name: ed(e.value)[1] }), n(j, {
+		children: [z(td, { name: ed(e.value)[1] }), z(M, {
 			bare: !0,
 			small: !0,
-			iconLabel: G("responses.noFile"),
-			icon: w,
+			iconLabel: K("responses.noFile"),
+			icon: S,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
@@ -1675,17 +1675,17 @@ function id(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function ad({ shown: e, lines: t, isOpen: r }) {
-	let i = id(e.value, t.value);
-	return !i && !r.value ? null : n("div", {
+function ad({ shown: e, lines: t, isOpen: n }) {
+	let r = id(e.value, t.value);
+	return !r && !n.value ? null : z("div", {
 		class: "beside",
-		children: [e.value && i ? n(_a, { content: i }) : n("textarea", {
+		children: [e.value && r ? z(ga, { content: r }) : z("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": G("choices.lines"),
-			placeholder: G("choices.lines"),
+			"aria-label": K("choices.lines"),
+			placeholder: K("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1693,101 +1693,101 @@ function ad({ shown: e, lines: t, isOpen: r }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), n(j, {
+		}), z(M, {
 			bare: !0,
 			small: !0,
-			iconLabel: G("choices.drop"),
-			icon: w,
+			iconLabel: K("choices.drop"),
+			icon: S,
 			onClick: () => {
-				e.value = "", t.value = "", r.value = !1;
+				e.value = "", t.value = "", n.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
 var od = "responses";
-function sd({ finder: e, customer: t, channel: r, onTake: i }) {
-	let a = P(null), o = e.found.value, s = e.at.value;
-	if (g(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [s]), !o) return null;
-	let c = o[s];
-	return n("div", {
+function sd({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = P(null), a = e.found.value, o = e.at.value;
+	if (V(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+	let s = a[o];
+	return z("div", {
 		class: "responses",
-		children: [n("div", {
+		children: [z("div", {
 			id: od,
-			ref: a,
+			ref: i,
 			role: "listbox",
-			"aria-label": G("responses.title"),
+			"aria-label": K("responses.title"),
 			class: "found",
-			children: [o.map((t, r) => n("div", {
-				id: `${od}-${r}`,
+			children: [a.map((t, n) => z("div", {
+				id: `${od}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": r === s,
-				onPointerMove: () => e.at.value = r,
+				"aria-selected": n === o,
+				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: i,
-				children: [n("b", {
+				onClick: r,
+				children: [z("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), n("span", {
+				}), z("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !o.length && n("p", {
+			}, t.name)), !a.length && z("p", {
 				class: "soft",
-				children: G("responses.none")
+				children: K("responses.none")
 			})]
-		}), c && n(cd, {
-			one: c,
+		}), s && z(cd, {
+			one: s,
 			customer: t,
-			channel: r
+			channel: n
 		})]
 	});
 }
-function cd({ one: { text: e, content: t, file: r }, customer: i, channel: a }) {
-	let o = a?.capabilities && ci(e, t, a.capabilities);
-	return n("div", {
+function cd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && si(e, t, i.capabilities);
+	return z("div", {
 		class: "preview",
 		children: [
-			n("p", {
+			z("p", {
 				class: "small-text soft",
-				children: G("responses.seen", { name: i })
+				children: K("responses.seen", { name: r })
 			}),
-			!o && n("div", {
+			!a && z("div", {
 				class: "message mine last",
-				children: n("div", {
+				children: z("div", {
 					class: "what",
 					children: [
-						n(ga, {
-							text: t ? ta(e, t) : e,
-							markdown: !a
+						z(ha, {
+							text: t ? ea(e, t) : e,
+							markdown: !i
 						}),
-						t && n(_a, { content: t }),
-						r && n(td, { name: r })
+						t && z(ga, { content: t }),
+						n && z(td, { name: n })
 					]
 				})
 			}),
-			a && n(hr, {
-				channel: a,
+			i && z(mr, {
+				channel: i,
 				text: e,
 				content: t,
-				hasFile: !!r
+				hasFile: !!n
 			}),
-			n("p", {
+			z("p", {
 				class: "small-text soft how",
 				children: [
-					n("kbd", { children: "↑" }),
+					z("kbd", { children: "↑" }),
 					" ",
-					n("kbd", { children: "↓" }),
+					z("kbd", { children: "↓" }),
 					" ",
-					G("commands.choose"),
+					K("commands.choose"),
 					" ",
-					n("kbd", { children: "Enter" }),
+					z("kbd", { children: "Enter" }),
 					" ",
-					G("responses.take")
+					K("responses.take")
 				]
 			})
 		]
@@ -1796,7 +1796,7 @@ function cd({ one: { text: e, content: t, file: r }, customer: i, channel: a }) 
 // src/desk/responses/finder.ts
 var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.replace(/\/[^\n/]*$/, () => t), dd = class {
 	constructor(e) {
-		R(this, "found", D(null)), R(this, "at", D(0)), R(this, "session", void 0), R(this, "typed", null), R(this, "answer", Promise.resolve()), this.session = e;
+		L(this, "found", U(null)), L(this, "at", U(0)), L(this, "session", void 0), L(this, "typed", null), L(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1809,7 +1809,7 @@ var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await pn("GET /v1/responses", { query: {
+		let { responses: t } = await w("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1818,31 +1818,31 @@ var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.r
 };
 // src/desk/responses/search.ts
 function fd(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = M(() => new dd(e), [e]), o = i ? ld(t.value) : null;
-	return g(() => a.look(o), [a, o]), M(() => {
-		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(ld(t.peek()));
-			let i = await a.take();
-			i && (t.value = ud(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+	let o = a(() => new dd(e), [e]), s = i ? ld(t.value) : null;
+	return V(() => o.look(s), [o, s]), a(() => {
+		let e = !1, a = !1, s = async () => {
+			e = !0, o.look(ld(t.peek()));
+			let i = await o.take();
+			i && (t.value = ud(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && a && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, a = !1;
 		};
 		return {
-			finder: a,
+			finder: o,
 			take: s,
 			onKey: (n) => {
-				let r = a.found.peek();
+				let r = o.found.peek();
 				if (!i || ld(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
-				if (c) a.move(c);
-				else if (ra(n)) e ? o = !0 : s();
+				if (c) o.move(c);
+				else if (na(n)) e ? a = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
 		};
 	}, [
-		a,
+		o,
 		t,
 		n,
 		r,
@@ -1851,56 +1851,56 @@ function fd(e, { text: t, shown: n, file: r, isOn: i }) {
 }
 // src/desk/sheet/Write.tsx
 function pd({ desk: e, one: t, name: r, channel: i }) {
-	let { audience: a } = t.facts.value, o = a !== "all", s = o ? "staff" : t.to.value, c = s === "staff", l = A(r), u = B(!1), d = t.draft(s), [f, p, m] = [
+	let { audience: a } = t.facts.value, o = a !== "all", s = o ? "staff" : t.to.value, c = s === "staff", l = n(r), u = j(!1), f = t.draft(s), [p, m, h] = [
 		t.draft("content"),
 		t.draft("choices"),
 		t.draft("file")
-	], { finder: h, take: g, onKey: _ } = fd(t.session, {
-		text: d,
-		shown: f,
-		file: m,
+	], { finder: g, take: _, onKey: v } = fd(t.session, {
+		text: f,
+		shown: p,
+		file: h,
 		isOn: !c
-	}), v = h.found.value, b = t.draft("quote"), x = ni(i), S = c ? null : x, C = i?.templates.length && !c ? () => t.dialog.value = "template" : void 0, E = c ? void 0 : id(f.value, p.value), ee = t.canPark && !c && !S, D = P(!1), O = () => {
-		D.current = !0, document.querySelector("#write")?.form?.requestSubmit(), D.current = !1;
+	}), y = g.found.value, b = t.draft("quote"), x = ti(i), w = c ? null : x, T = i?.templates.length && !c ? () => t.dialog.value = "template" : void 0, E = c ? void 0 : id(p.value, m.value), D = t.canPark && !c && !w, O = P(!1), k = () => {
+		O.current = !0, document.querySelector("#write")?.form?.requestSubmit(), O.current = !1;
 	};
-	return y(() => {
+	return nt(() => {
 		o && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [o, d.value]), n("div", {
+	}, [o, f.value]), z("div", {
 		class: "writes",
 		children: [
-			S && n(ei, {
-				obstacle: S,
-				onTemplate: C
+			w && z(_r, {
+				obstacle: w,
+				onTemplate: T
 			}),
-			v && n(sd, {
-				finder: h,
+			y && z(sd, {
+				finder: g,
 				customer: l,
 				channel: i,
-				onTake: () => void g()
+				onTake: () => void _()
 			}),
-			n(ha, {
+			z(ma, {
 				id: "write",
 				class: c ? "whispers" : "",
-				draft: d,
-				onKey: (e) => _(e) ? !0 : S && ra(e) ? (e.preventDefault(), !0) : !ee || e.isComposing || oo(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), O(), !0),
-				list: v?.length ? {
+				draft: f,
+				onKey: (e) => v(e) ? !0 : w && na(e) ? (e.preventDefault(), !0) : !D || e.isComposing || ao(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), k(), !0),
+				list: y?.length ? {
 					id: od,
-					row: `${od}-${h.at.value}`
+					row: `${od}-${g.at.value}`
 				} : void 0,
-				disabled: S === "optedOut",
+				disabled: w === "optedOut",
 				focus: e.wantsToWrite,
-				hint: c ? G("write.whisperHint", { name: l }) : me("write.hint"),
+				hint: c ? K("write.whisperHint", { name: l }) : d("write.hint"),
 				onSend: (e) => {
 					t.fresh.value = void 0;
 					let n = b.value && !c ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
-						return !t || !["quick_replies", "list"].includes(t.type) || ta(e, t) !== e ? e : `${e}
-${ea(t.items.map(({ title: e = "" }) => e))}`;
+						return !t || !["quick_replies", "list"].includes(t.type) || ea(e, t) !== e ? e : `${e}
+${_i(t.items.map(({ title: e = "" }) => e))}`;
 					}(e, E), {
 						audience: s,
 						...n,
 						...E ? { content: E } : {}
 					});
-					c || (m.value && t.model.files?.addFromResponse(...ed(m.value)), D.current && t.parkAfter(r), b.value = "", m.value = "", f.value = "", p.value = "", u.value = !1);
+					c || (h.value && t.model.files?.addFromResponse(...ed(h.value)), O.current && t.parkAfter(r), b.value = "", h.value = "", p.value = "", m.value = "", u.value = !1);
 				},
 				onTyping: (n) => {
 					c || e.socket.send({
@@ -1909,128 +1909,128 @@ ${ea(t.items.map(({ title: e = "" }) => e))}`;
 						on: n
 					});
 				},
-				before: n(T, { children: [n("div", {
+				before: z(C, { children: [z("div", {
 					class: "row",
 					children: [
-						n("fieldset", {
+						z("fieldset", {
 							class: "switch",
 							children: [
-								n("legend", {
+								z("legend", {
 									class: "unseen",
-									children: G("write.to")
+									children: K("write.to")
 								}),
-								!o && n(md, {
+								!o && z(md, {
 									one: t,
 									to: "all",
-									label: G("write.toCustomer", { name: l })
+									label: K("write.toCustomer", { name: l })
 								}),
-								n(md, {
+								z(md, {
 									one: t,
 									to: "staff",
-									label: G("write.toColleagues"),
+									label: K("write.toColleagues"),
 									isOnly: o
 								})
 							]
 						}),
-						n("span", { class: "grow" }),
-						c && n("span", {
+						z("span", { class: "grow" }),
+						c && z("span", {
 							class: "small-text soft cut",
-							children: G("write.unseen", { name: l })
+							children: K("write.unseen", { name: l })
 						})
 					]
-				}), b.value && !c && n("div", {
+				}), b.value && !c && z("div", {
 					class: "row quoting",
-					children: [n(ii, {
+					children: [z(ri, {
 						model: t.model,
 						seq: Number(b.value)
-					}), n(j, {
+					}), z(M, {
 						bare: !0,
 						small: !0,
-						icon: w,
-						iconLabel: ur("quote.drop"),
+						icon: S,
+						iconLabel: lr("quote.drop"),
 						onClick: () => b.value = ""
 					})]
 				})] }),
-				after: n(T, { children: [
-					!c && n(ad, {
-						shown: f,
-						lines: p,
+				after: z(C, { children: [
+					!c && z(ad, {
+						shown: p,
+						lines: m,
 						isOpen: u
 					}),
-					!c && n(nd, { file: m }),
-					i && !c && !S && n(T, { children: [n(hr, {
+					!c && z(nd, { file: h }),
+					i && !c && !w && z(C, { children: [z(mr, {
 						channel: i,
-						text: d.value,
+						text: f.value,
 						content: E,
-						hasFile: m.value !== ""
-					}), n(gr, {
+						hasFile: h.value !== ""
+					}), z(hr, {
 						channel: i,
-						text: d.value,
+						text: f.value,
 						content: E
 					})] }),
-					n("div", {
+					z("div", {
 						class: "row",
 						children: [
-							!S && n(ma, {
+							!w && z(pa, {
 								model: t.model,
 								audience: s,
 								low: !0
 							}),
-							!c && S !== "optedOut" && n(T, { children: [n(j, {
+							!c && w !== "optedOut" && z(C, { children: [z(M, {
 								bare: !0,
 								small: !0,
-								icon: sr,
+								icon: lt,
 								onClick: () => {
-									v || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									y || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: G("responses.open")
-							}), n(j, {
+								children: K("responses.open")
+							}), z(M, {
 								bare: !0,
 								small: !0,
-								iconLabel: G("choices.open"),
-								icon: hn,
+								iconLabel: K("choices.open"),
+								icon: dt,
 								"aria-pressed": u.value,
 								onClick: () => u.value = !u.value
 							})] }),
-							C && !S && n(j, {
+							T && !w && z(M, {
 								bare: !0,
 								small: !0,
-								icon: cn,
-								iconLabel: ur("template.title"),
-								onClick: C
+								icon: dn,
+								iconLabel: lr("template.title"),
+								onClick: T
 							}),
-							n("span", {
+							z("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !o && !ee && !S && G(c ? "write.back" : "write.how", { key: J("whisper") })
+								children: !o && !D && !w && K(c ? "write.back" : "write.how", { key: Y("whisper") })
 							}),
-							ee && n(j, {
+							D && z(M, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: J("sendAndPark"),
-								onClick: O,
-								children: n("span", {
+								title: Y("sendAndPark"),
+								onClick: k,
+								children: z("span", {
 									class: "cut",
-									children: G("park.send")
+									children: K("park.send")
 								})
 							}),
-							n(j, {
+							z(M, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: S !== null,
+								disabled: w !== null,
 								children: [
-									c ? G("write.whisper") : me("write.send"),
+									c ? K("write.whisper") : d("write.send"),
 									" ",
-									n(tr, { mirror: !0 })
+									z(cr, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			i && t.dialog.value === "template" && n(ri, {
+			i && t.dialog.value === "template" && z(ni, {
 				templates: i.templates,
 				onSend: (e) => t.model.thread.post({
 					op: "send",
@@ -2041,19 +2041,19 @@ ${ea(t.items.map(({ title: e = "" }) => e))}`;
 		]
 	});
 }
-function md({ one: e, to: t, label: r, isOnly: i }) {
-	return n("label", { children: [
-		n("input", {
+function md({ one: e, to: t, label: n, isOnly: r }) {
+	return z("label", { children: [
+		z("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
-			checked: i || e.to.value === t,
+			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && n(_n, { size: "small" }),
-		n("span", {
+		t === "staff" && z(tr, { size: "small" }),
+		z("span", {
 			class: "cut",
-			children: r
+			children: n
 		})
 	] });
 }
@@ -2069,144 +2069,144 @@ var hd = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, gd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? hl(e) : a(e);
+}, gd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? hl(e) : s(e);
 function _d(e) {
 	let t = hd[e.frame.op];
-	return ti(e) ?? (t ? G(t) : e.frame.op);
+	return ei(e) ?? (t ? K(t) : e.frame.op);
 }
 var ef = "conversation-tags";
-function tf({ desk: e, one: t, onList: r, onPerson: i }) {
-	let { model: a } = t, { nick: s, service: c, queue: l, phase: u, invitedAs: d, thread: f, audience: p } = t.facts.value, m = ai(a), h = u === "open" && p === "all", g = (e) => {
+function tf({ desk: e, one: t, onList: n, onPerson: r }) {
+	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d } = t.facts.value, f = ii(i), p = c === "open" && d === "all", m = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, _ = K(s), v = X(t.facts.value), y = () => t.dialog.value = null, b = e.order.value.waiting.length, S = [c && F(c), l && N(l)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return n("section", {
+	}, h = q(a), g = Z(t.facts.value), _ = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && v(o), s && W(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return z("section", {
 		class: "sheet",
-		"aria-label": G("sheet.title", { name: _ }),
+		"aria-label": K("sheet.title", { name: h }),
 		children: [
-			n("header", { children: [
-				r && n(j, {
+			z("header", { children: [
+				n && z(M, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": G("sheet.back", { count: b }),
-					onClick: r,
+					"aria-label": K("sheet.back", { count: b }),
+					onClick: n,
 					children: [
-						n(gt, { class: "back-arrow" }),
+						z(ot, { class: "back-arrow" }),
 						" ",
 						b || ""
 					]
 				}),
-				n("h2", {
+				z("h2", {
 					class: "cut",
 					dir: "auto",
-					children: _
+					children: h
 				}),
-				n(W, { channel: t.facts.value.channel }),
-				n("span", {
+				z(G, { channel: t.facts.value.channel }),
+				z("span", {
 					class: "soft cut grow",
-					children: S.join(", ")
+					children: x.join(", ")
 				}),
-				v && C() && n(j, {
+				g && O() && z(M, {
 					bare: !0,
 					small: !0,
-					icon: x,
-					title: G("invite.long"),
+					icon: y,
+					title: K("invite.long"),
 					onClick: () => t.dialog.value = "invite",
-					children: n("span", {
+					children: z("span", {
 						class: "word extra",
-						children: G("invite.go")
+						children: K("invite.go")
 					})
 				}),
-				v && n(tl, { one: t }),
-				t.canPark && n(j, {
+				g && z(tl, { one: t }),
+				t.canPark && z(M, {
 					bare: !0,
 					small: !0,
-					icon: o,
-					title: G("park.long"),
+					icon: ar,
+					title: K("park.long"),
 					onClick: () => t.dialog.value = "park",
-					children: n("span", {
+					children: z("span", {
 						class: "word extra",
-						children: G("park.go")
+						children: K("park.go")
 					})
 				}),
-				u === "open" && d && n(j, {
+				c === "open" && l && z(M, {
 					small: !0,
 					onClick: () => t.leave(),
-					children: G(`colleague.leave.${d}`)
+					children: K(`colleague.leave.${l}`)
 				}),
-				u === "open" && !d && n(hu, {
+				c === "open" && !l && z(hu, {
 					one: t,
-					isServing: v
+					isServing: g
 				}),
-				n(j, {
+				z(M, {
 					small: !0,
 					class: "fold",
-					icon: nr,
-					onClick: i,
-					children: G("person.title")
+					icon: me,
+					onClick: r,
+					children: K("person.title")
 				})
 			] }),
-			n(nf, { one: t }),
-			f && n(du, {
+			z(nf, { one: t }),
+			u && z(du, {
 				one: t,
-				thread: f
+				thread: u
 			}),
-			t.past.value ? n(gu, {
+			t.past.value ? z(gu, {
 				one: t,
 				past: t.past.value
-			}) : n(oi, {
-				model: a,
+			}) : z(ai, {
+				model: i,
 				describe: mu,
-				canWrite: h,
-				onQuote: h && m?.capabilities?.quotes ? g : void 0,
+				canWrite: p,
+				onQuote: p && f?.capabilities?.quotes ? m : void 0,
 				unread: t.fresh.value,
 				children: [
-					n(la, { model: a }),
-					n(sa, {
-						model: a,
+					z(ca, { model: i }),
+					z(oa, {
+						model: i,
 						explain: gd,
 						describeWrite: _d,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => n(af, {
+						actions: (e) => z(af, {
 							one: t,
 							entry: e
 						})
 					}),
-					n(ia, { model: a })
+					z(ra, { model: i })
 				]
 			}),
-			n(of, { one: t }),
-			u === "open" ? n(pd, {
+			z(of, { one: t }),
+			c === "open" ? z(pd, {
 				desk: e,
 				one: t,
-				name: _,
-				channel: m
-			}) : n(fu, {
+				name: h,
+				channel: f
+			}) : z(fu, {
 				desk: e,
 				one: t,
-				name: _,
-				onFinish: i
+				name: h,
+				onFinish: r
 			}),
-			v && t.dialog.value === "invite" && n(tu, {
+			g && t.dialog.value === "invite" && z(tu, {
 				one: t,
-				onClose: y
+				onClose: _
 			}),
-			v && t.dialog.value === "park" && n(cu, {
+			g && t.dialog.value === "park" && z(cu, {
 				one: t,
-				onClose: y
+				onClose: _
 			})
 		]
 	});
 }
 function nf({ one: e }) {
-	let { tags: t, unit: r, phase: i } = e.facts.value, a = i === "open" || i === "wrap-up";
-	return n(ua, {
+	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
+	return z(la, {
 		id: ef,
-		label: G("tags.title"),
-		addLabel: G("tags.add"),
+		label: K("tags.title"),
+		addLabel: K("tags.add"),
 		tags: t,
-		available: ne(r),
-		onChange: a ? (t) => e.request({
+		available: ne(n),
+		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
@@ -2218,65 +2218,65 @@ var rf = [
 	422
 ];
 function af({ one: e, entry: t }) {
-	let { state: r, tried: i, frame: a, refusal: o } = t;
-	return a.op === "send" ? r === "refused" && !rf.includes(o?.status ?? 0) ? n(j, {
+	let { state: n, tried: r, frame: i, refusal: a } = t;
+	return i.op === "send" ? n === "refused" && !rf.includes(a?.status ?? 0) ? z(M, {
 		small: !0,
 		onClick: () => e.model.resend(t),
-		children: G("pending.again")
-	}) : r !== "sending" || i ? null : n(j, {
+		children: K("pending.again")
+	}) : n !== "sending" || r ? null : z(M, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: G("pending.back")
+		children: K("pending.back")
 	}) : null;
 }
 function of({ one: e }) {
-	let { closesAt: t, phase: r, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - z.value) / 1e3) : 0;
-	return tn.value ? r === "open" ? fo(e.facts.value) ? n("p", {
+	let { closesAt: t, phase: r, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - R.value) / 1e3) : 0;
+	return rn.value ? r === "open" ? uo(e.facts.value) ? z("p", {
 		class: "notice overdue",
-		children: [n(l, {}), G("sheet.overdue", { name: A(K(o)) })]
-	}) : t ? n("p", {
+		children: [z(ae, {}), K("sheet.overdue", { name: n(q(o)) })]
+	}) : t ? z("p", {
 		class: "notice",
-		children: G("sheet.closes", { time: U(s) })
-	}) : i.get(a)?.away ? n("p", {
+		children: K("sheet.closes", { time: H(s) })
+	}) : i.get(a)?.away ? z("p", {
 		class: "notice quiet",
-		children: [n(_n, {}), G("sheet.away", { name: A(K(o)) })]
-	}) : null : null : n("p", {
+		children: [z(tr, {}), K("sheet.away", { name: n(q(o)) })]
+	}) : null : null : z("p", {
 		class: "notice",
 		role: "status",
-		children: [n(er, {}), n("span", { children: [
-			n("b", { children: G("lost.since", { time: on(ae.value) }) }),
+		children: [z(pt, {}), z("span", { children: [
+			z("b", { children: K("lost.since", { time: tn(re.value) }) }),
 			" ",
-			G("lost.writeOn")
+			K("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
 function sf(e) {
-	let { value: t } = e.facts, n = X(t) && C(), r = (t.phase === "open" || t.phase === "wrap-up") && ne(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+	let { value: t } = e.facts, n = Z(t) && O(), r = (t.phase === "open" || t.phase === "wrap-up") && ne(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: G("invite.long"),
-			icon: x,
+			label: K("invite.long"),
+			icon: y,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: G("park.long"),
-			icon: o,
+			label: K("park.long"),
+			icon: ar,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: G("tags.add"),
-			icon: ar,
+			label: K("tags.add"),
+			icon: fe,
 			key: "tag",
-			run: () => un("conversation-tags")
+			run: () => mn("conversation-tags")
 		},
 		...i.flatMap((t) => il(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: dt
+			icon: ht
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
@@ -2286,11 +2286,11 @@ function sf(e) {
 function cf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: G(t, { name: K(i) }),
+		label: K(t, { name: q(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", o)), ...cl(e).map(n("pull.takeWhom", H))];
+	return [...t.map(n("workbin.resumeWhom", ar)), ...cl(e).map(n("pull.takeWhom", B))];
 }
 // src/desk/commands/commands.ts
 var lf = () => document.getElementById("write")?.focus();
@@ -2304,9 +2304,9 @@ function uf(e, t) {
 				name: "",
 				identifiers: []
 			};
-			return !C() || pr(h.value?.channels, t).length === 0 ? [] : [{
+			return !O() || fr(x.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: ur("new.title"),
+				label: lr("new.title"),
 				icon: ge,
 				run: () => e.newMessage.value = t
 			}];
@@ -2317,19 +2317,19 @@ function uf(e, t) {
 function df(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r } = n.facts.value, i = X(n.facts.value);
+	let { phase: r } = n.facts.value, i = Z(n.facts.value);
 	return [
 		i && {
 			group: "here",
-			label: G("transfer.long"),
-			icon: fe,
+			label: K("transfer.long"),
+			icon: l,
 			key: "transfer",
-			run: () => un("transfer")
+			run: () => mn("transfer")
 		},
 		i && {
 			group: "here",
-			label: G("write.toColleagues"),
-			icon: _n,
+			label: K("write.toColleagues"),
+			icon: tr,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
@@ -2338,8 +2338,8 @@ function df(e, t) {
 		},
 		(i || r === "wrap-up") && {
 			group: "here",
-			label: G("finish.long"),
-			icon: _e,
+			label: K("finish.long"),
+			icon: tt,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
@@ -2350,83 +2350,83 @@ function df(e, t) {
 		...sf(n),
 		i && {
 			group: "here",
-			label: G("more.close"),
-			icon: w,
+			label: K("more.close"),
+			icon: S,
 			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: G(i ? "more.leave" : "more.leaveCoaching"),
-			icon: ee,
+			label: K(i ? "more.leave" : "more.leaveCoaching"),
+			icon: E,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: G("person.long"),
-			icon: nr,
+			label: K("person.long"),
+			icon: me,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: G("done.close"),
-			icon: w,
+			label: K("done.close"),
+			icon: S,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function ff(e, t) {
-	let [n] = e.offers.value, r = K(n?.nick);
+function ff(t, n) {
+	let [r] = t.offers.value, i = q(r?.nick);
 	return [
-		n !== void 0 && {
+		r !== void 0 && {
 			group: "self",
-			label: G("offer.acceptWhom", { name: r }),
-			icon: _e,
+			label: K("offer.acceptWhom", { name: i }),
+			icon: tt,
 			key: "accept",
-			run: () => e.accept(n)
+			run: () => t.accept(r)
 		},
-		n !== void 0 && {
+		r !== void 0 && {
 			group: "self",
-			label: G("offer.declineWhom", { name: r }),
-			icon: w,
+			label: K("offer.declineWhom", { name: i }),
+			icon: S,
 			key: "decline",
-			run: () => e.decline(n)
+			run: () => t.decline(r)
 		},
 		{
 			group: "self",
-			label: G("own.toggle"),
-			icon: H,
+			label: K("own.toggle"),
+			icon: B,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
-			}(e)
+			}(t)
 		},
-		...dc().map((t) => ({
+		...dc().map((e) => ({
 			group: "self",
-			label: `${G("own.notReady")}: ${uc(t)}`,
-			icon: H,
-			run: () => void e.go("not_ready", t)
+			label: `${K("own.notReady")}: ${uc(e)}`,
+			icon: B,
+			run: () => void t.go("not_ready", e)
 		})),
-		...Object.keys(Q).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(ac).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: G(`sound.${e}`),
-			icon: le,
+			label: K(`sound.${e}`),
+			icon: ce,
 			run: () => function(e) {
-				$.value = e, ac.set("loudness", e), _s(Q[e]);
+				$.value = e, ic.set("loudness", e), gs(ac[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: G("keys.title"),
-			icon: hn,
+			label: K("keys.title"),
+			icon: dt,
 			key: "keys",
-			run: t.showKeys
+			run: n.showKeys
 		},
 		{
 			group: "self",
-			label: G("own.signOut"),
-			icon: tr,
-			run: () => void ce()
+			label: K("own.signOut"),
+			icon: cr,
+			run: () => void e()
 		}
 	].filter((e) => e !== !1);
 }
@@ -2438,23 +2438,23 @@ function pf(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${K(n)}${i}`,
-			icon: oe,
+			label: `${q(n)}${i}`,
+			icon: on,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: G("keys.next"),
-			icon: et,
+			label: K("keys.next"),
+			icon: rt,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: G("keys.previous"),
-			icon: he,
+			label: K("keys.previous"),
+			icon: m,
 			key: "previous",
 			run: t(-1)
 		},
@@ -2506,11 +2506,11 @@ var gf = {
 	sendAndPark: "park.send"
 };
 function _f(e) {
-	return e === "park" || e === "sendAndPark" ? h.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? ne().length > 0 : e !== "invite" || C();
+	return e === "park" || e === "sendAndPark" ? x.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? ne().length > 0 : e !== "invite" || O();
 }
 function ep({ onClose: e }) {
-	let t = B(null), r = B(""), i = (e, n) => {
-		if (t.value !== n || [
+	let t = j(null), n = j(""), r = (e, r) => {
+		if (t.value !== r || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -2518,39 +2518,39 @@ function ep({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : ao(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		r.value = a && ro(n, i) ? "" : G(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : io(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		n.value = a && no(r, i) ? "" : K(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return n(s, {
-		label: G("keys.title"),
+	return z(u, {
+		label: K("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			n("h2", { children: G("keys.title") }),
-			n("dl", { children: Object.keys(q).filter(_f).map((e) => n("div", { children: [n("dt", { children: G(gf[e]) }), n("dd", { children: eo.includes(e) ? n("kbd", { children: J(e) }) : n("button", {
+			z("h2", { children: K("keys.title") }),
+			z("dl", { children: Object.keys(J).filter(_f).map((e) => z("div", { children: [z("dt", { children: K(gf[e]) }), z("dd", { children: _a.includes(e) ? z("kbd", { children: Y(e) }) : z("button", {
 				type: "button",
-				"aria-label": G("keys.change", {
-					command: G(gf[e]),
-					key: J(e)
+				"aria-label": K("keys.change", {
+					command: K(gf[e]),
+					key: Y(e)
 				}),
 				onClick: () => t.value = e,
-				onKeyDown: (t) => i(t, e),
+				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: n("kbd", { children: t.value === e ? G("keys.press") : J(e) })
+				children: z("kbd", { children: t.value === e ? K("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			n("p", {
+			z("p", {
 				class: "trouble",
 				role: "alert",
-				children: r.value
+				children: n.value
 			}),
-			n("div", {
+			z("div", {
 				class: "row",
-				children: [n("span", {
+				children: [z("span", {
 					class: "grow small-text soft",
-					children: G("keys.how")
-				}), n(j, {
+					children: K("keys.how")
+				}), z(M, {
 					onClick: e,
-					children: G("keys.close")
+					children: K("keys.close")
 				})]
 			})
 		]
@@ -2567,117 +2567,117 @@ var tp = [
 	found: 12
 };
 function rp(e, t) {
-	let n = ut(t).split(/\s+/).filter(Boolean);
+	let n = ft(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = ut(e).split(/[^\p{L}\p{N}]+/u);
+		let t = ft(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function ip({ all: e, customer: t, onContact: r, onClose: i }) {
-	let a = B(""), o = B(0), c = P(null), { contacts: l } = pi(C() ? a.value : ""), u = l.map((e) => ({
+function ip({ all: e, customer: t, onContact: n, onClose: r }) {
+	let i = j(""), a = j(0), o = P(null), { contacts: s } = fi(O() ? i.value : ""), c = s.map((e) => ({
 		group: "contacts",
-		label: hi(e),
-		detail: gi(e),
-		icon: dt,
-		run: () => r(e)
-	})), d = [...rp(e, a.value), ...u], f = G(C() ? "commands.findContacts" : "commands.find"), p = tp.map((e) => ({
+		label: mi(e),
+		detail: hi(e),
+		icon: ht,
+		run: () => n(e)
+	})), l = [...rp(e, i.value), ...c], d = K(O() ? "commands.findContacts" : "commands.find"), f = tp.map((e) => ({
 		group: e,
-		rows: d.filter((t) => t.group === e).slice(0, a.value ? np.found : np.all)
-	})).filter(({ rows: e }) => e.length), m = p.flatMap((e) => e.rows), h = (e) => {
-		e && (i(), setTimeout(e.run));
+		rows: l.filter((t) => t.group === e).slice(0, i.value ? np.found : np.all)
+	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
+		e && (r(), setTimeout(e.run));
 	};
-	return g(() => c.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), n(s, {
-		label: G("commands.title"),
+	return V(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), z(u, {
+		label: K("commands.title"),
 		class: "palette",
-		onClose: i,
+		onClose: r,
 		children: [
-			n("div", {
+			z("div", {
 				class: "ask",
 				children: [
-					n(it, {}),
-					n("input", {
+					z(ir, {}),
+					z("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": m.length ? `command-${o.value}` : void 0,
-						"aria-label": f,
-						placeholder: f,
+						"aria-activedescendant": p.length ? `command-${a.value}` : void 0,
+						"aria-label": d,
+						placeholder: d,
 						onInput: ({ currentTarget: e }) => {
-							a.value = e.value, o.value = 0;
+							i.value = e.value, a.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) o.value = (o.value + t + m.length) % Math.max(1, m.length);
-							else if (e.key === "Enter" && !e.isComposing) h(m[o.value]);
+							if (t) a.value = (a.value + t + p.length) % Math.max(1, p.length);
+							else if (e.key === "Enter" && !e.isComposing) m(p[a.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					n("kbd", { children: "Esc" })
+					z("kbd", { children: "Esc" })
 				]
 			}),
-			n("div", {
+			z("div", {
 				id: "commands",
-				ref: c,
+				ref: o,
 				role: "listbox",
-				"aria-label": G("commands.title"),
+				"aria-label": K("commands.title"),
 				class: "found",
-				children: [p.map(({ group: e, rows: r }) => n("div", {
+				children: [f.map(({ group: e, rows: n }) => z("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [n("p", {
+					children: [z("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? G("commands.here", { name: t }) : G(`commands.${e}`)
-					}), r.map((e) => {
-						let t = m.indexOf(e), { icon: r, key: i, label: a, detail: s } = e;
-						return n("div", {
+						children: e === "here" ? K("commands.here", { name: t }) : K(`commands.${e}`)
+					}), n.map((e) => {
+						let t = p.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
+						return z("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === o.value,
-							onPointerMove: () => o.value = t,
-							onClick: () => h(e),
+							"aria-selected": t === a.value,
+							onPointerMove: () => a.value = t,
+							onClick: () => m(e),
 							children: [
-								n(r, {}),
-								n("span", {
+								z(n, {}),
+								z("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
-										a,
+										i,
 										" ",
-										s && n("span", {
+										o && z("span", {
 											class: "soft small-text",
-											children: s
+											children: o
 										})
 									]
 								}),
-								i && n("kbd", { children: J(i) })
+								r && z("kbd", { children: Y(r) })
 							]
 						}, t);
 					})]
-				}, e)), m.length === 0 && n("p", {
+				}, e)), p.length === 0 && z("p", {
 					class: "group",
-					children: G("commands.none")
+					children: K("commands.none")
 				})]
 			}),
-			n("p", {
+			z("p", {
 				class: "how",
-				children: [n("span", { children: [
-					n("kbd", { children: "↑" }),
+				children: [z("span", { children: [
+					z("kbd", { children: "↑" }),
 					" ",
-					n("kbd", { children: "↓" }),
+					z("kbd", { children: "↓" }),
 					" ",
-					G("commands.choose")
-				] }), n("span", { children: [
-					n("kbd", { children: "Enter" }),
+					K("commands.choose")
+				] }), z("span", { children: [
+					z("kbd", { children: "Enter" }),
 					" ",
-					G("commands.do")
+					K("commands.do")
 				] })]
 			})
 		]
@@ -2686,7 +2686,7 @@ function ip({ all: e, customer: t, onContact: r, onClose: i }) {
 // src/desk/sheet/NewMessage.tsx
 function ap({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? n(si, {
+	return t ? z(oi, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
@@ -2694,38 +2694,38 @@ function ap({ desk: e }) {
 }
 // src/desk/sheet/Trouble.tsx
 function op({ desk: e }) {
-	return e.trouble.value ? n("p", {
+	return e.trouble.value ? z("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, n(j, {
+		children: [e.trouble.value, z(M, {
 			bare: !0,
 			small: !0,
-			icon: w,
-			iconLabel: G("trouble.close"),
+			icon: S,
+			iconLabel: K("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
 function sp({ one: e }) {
-	let { nick: t, contact: r, data: i } = e.facts.value, a = K(t), o = Object.entries(r).filter(([e, n]) => e !== "name" || n !== t);
-	return n("section", {
+	let { nick: t, contact: n, data: r } = e.facts.value, i = q(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return z("section", {
 		class: "contact-section",
-		children: [n("div", {
+		children: [z("div", {
 			class: "row who",
-			children: [n(re, {
-				name: a,
+			children: [z(te, {
+				name: i,
 				class: "big"
-			}), n("div", {
+			}), z("div", {
 				class: "grow",
-				children: [n("h2", {
+				children: [z("h2", {
 					dir: "auto",
-					children: a
-				}), n(cp, { facts: e.facts.value })]
+					children: i
+				}), z(cp, { facts: e.facts.value })]
 			})]
-		}), n("dl", {
+		}), z("dl", {
 			class: "facts",
-			children: [...o, ...Object.entries(i)].map(([e, t]) => n(fi, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => z(di, {
 				name: e,
 				value: t
 			}, e))
@@ -2734,70 +2734,70 @@ function sp({ one: e }) {
 }
 function cp({ facts: { identity: e, link: t } }) {
 	let r = e !== "" || t?.verified;
-	return n("p", {
+	return z("p", {
 		class: "small-text soft row",
-		children: [r ? n(f, {
+		children: [r ? z(f, {
 			size: "small",
 			class: "proved"
-		}) : n(nr, { size: "small" }), n("span", {
+		}) : z(me, { size: "small" }), z("span", {
 			class: "cut",
-			children: e ? G("person.proved", { identity: A(e) }) : G(r ? "person.verified" : "person.said")
+			children: e ? K("person.proved", { identity: n(e) }) : K(r ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
 function lp({ desk: e, one: t }) {
-	let { link: r, nick: i, unit: a, contact: o, data: s, phase: c, channel: l, invitedAs: u, isClosed: d } = t.facts.value, { session: f } = t, p = di(r?.contact_id ?? f, f, r?.seq), m = r?.previous, { value: h } = p.profile.data, g = l !== "" && !h && !!p.profile.problem.value, { data: _ } = ue(async () => g ? dr(f) : null, `${f} ${g}`), v = _.value?.address, y = v ? [{
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = ui(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = ue(async () => h ? ur(d) : null, `${d} ${h}`), _ = g.value?.address, v = _ ? [{
 		kind: "channel",
-		scope: l,
-		value: v,
+		scope: c,
+		value: _,
 		verified: !1
-	}] : [], b = {
-		name: h?.attributes.name ?? i,
-		identifiers: h?.identifiers ?? y,
-		channel: l
+	}] : [], y = {
+		name: m?.attributes.name ?? r,
+		identifiers: m?.identifiers ?? v,
+		channel: c
 	};
-	return n(ui, {
-		contact: p,
+	return z(li, {
+		contact: f,
 		conversation: {
-			session: f,
-			name: K(i),
-			unit: a,
-			attributes: o,
+			session: d,
+			name: q(r),
+			unit: i,
+			attributes: a,
 			revision: JSON.stringify([
-				r?.seq,
-				p.profile.data.value?.version,
-				s
+				n?.seq,
+				f.profile.data.value?.version,
+				o
 			])
 		},
-		status: n(cp, { facts: t.facts.value }),
-		actions: n(T, { children: [n(_r, {
-			recipient: b,
+		status: z(cp, { facts: t.facts.value }),
+		actions: z(C, { children: [z(gr, {
+			recipient: y,
 			onOpen: (t) => e.newMessage.value = t
-		}), !u && n(mr, {
-			session: f,
-			name: K(i),
-			isOnChannel: l !== "",
-			revision: d
+		}), !l && z(pr, {
+			session: d,
+			name: q(r),
+			isOnChannel: c !== "",
+			revision: u
 		})] }),
-		readOnly: c === "done",
+		readOnly: s === "done",
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			v && n(fi, {
+			_ && z(di, {
 				name: "channel",
-				value: v
+				value: _
 			}),
-			Object.entries(s).map(([e, t]) => n(fi, {
+			Object.entries(o).map(([e, t]) => z(di, {
 				name: e,
 				value: t
 			}, e)),
-			m && n(li, {
-				label: G("person.previous"),
+			p && z(ci, {
+				label: K("person.previous"),
 				children: [
-					V(m.agent),
+					A(p.agent),
 					", ",
-					ir(m.at)
+					de(p.at)
 				]
 			})
 		]
@@ -2806,7 +2806,7 @@ function lp({ desk: e, one: t }) {
 // src/desk/state/past.ts
 var up = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
 async function dp(e, t) {
-	let { records: n } = await pn("GET /v1/records", { query: {
+	let { records: n } = await w("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
@@ -2815,106 +2815,106 @@ async function dp(e, t) {
 // src/desk/side/Earlier.tsx
 var fp = 5;
 function pp({ one: e }) {
-	let t = B([]), r = B(!1), { session: i } = e;
-	if (te(() => {
-		let { contact: n, identity: r } = e.facts.value;
-		!h.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || dp(i, {
+	let t = j([]), n = j(!1), { session: r } = e;
+	if (oe(() => {
+		let { contact: n, identity: i } = e.facts.value;
+		!x.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || dp(r, {
 			contact: n,
-			identity: r
+			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let a = r.value ? t.value : t.value.slice(0, fp);
-	return n("section", { children: [
-		n("h2", { children: [
-			G("earlier.title"),
+	let i = n.value ? t.value : t.value.slice(0, fp);
+	return z("section", { children: [
+		z("h2", { children: [
+			K("earlier.title"),
 			" ",
-			n("span", {
+			z("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		n("ul", {
+		z("ul", {
 			class: "past",
-			children: a.map((t) => n("li", { children: n("button", {
+			children: i.map((t) => z("li", { children: z("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					n(oe, { size: "small" }),
-					n("span", {
+					z(on, { size: "small" }),
+					z("span", {
 						class: "cut",
-						children: [F(t.service), t.disposition && lr(t.disposition)].filter(Boolean).join(", ")
+						children: [v(t.service), t.disposition && o(t.disposition)].filter(Boolean).join(", ")
 					}),
-					n("time", {
+					z("time", {
 						dateTime: t.started,
-						children: en(t.started)
+						children: _t(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		a.length < t.value.length && n(j, {
+		i.length < t.value.length && z(M, {
 			bare: !0,
 			small: !0,
-			onClick: () => r.value = !0,
-			children: G("earlier.all", { count: t.value.length })
+			onClick: () => n.value = !0,
+			children: K("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var mp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? G("people.you") : n.party(e)?.nick || (t ? V(t) : "");
+var mp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? K("people.you") : n.party(e)?.nick || (t ? A(t) : "");
 function hp({ one: e }) {
-	let { notes: t, phase: r } = e.facts.value, i = B(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
-	return !o && t.length === 0 ? null : n("section", { children: [
-		n("h2", { children: [G("notes.title"), o && !i.value && n(j, {
+	let { notes: t, phase: n } = e.facts.value, r = j(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : z("section", { children: [
+		z("h2", { children: [K("notes.title"), a && !r.value && z(M, {
 			bare: !0,
 			small: !0,
-			icon: sn,
-			onClick: () => i.value = !0,
-			children: G("notes.add")
+			icon: nn,
+			onClick: () => r.value = !0,
+			children: K("notes.add")
 		})] }),
-		t.map((t) => n("div", {
+		t.map((t) => z("div", {
 			class: "saved-note",
-			children: [n(ga, {
+			children: [z(ha, {
 				text: t.text,
 				markdown: !0
-			}), n("span", {
+			}), z("span", {
 				class: "small-text soft",
 				children: [
 					mp(t, e),
 					" ",
-					de(t.at)
+					c(t.at)
 				]
 			})]
 		}, t.seq)),
-		i.value && n("form", {
+		r.value && z("form", {
 			class: "new-note",
 			onSubmit: (t) => {
-				t.preventDefault(), a.value.trim() && e.model.thread.post({
+				t.preventDefault(), i.value.trim() && e.model.thread.post({
 					op: "note",
-					text: a.value.trim()
-				}), a.value = "", i.value = !1;
+					text: i.value.trim()
+				}), i.value = "", r.value = !1;
 			},
-			children: [n("textarea", {
+			children: [z("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": G("notes.text"),
-				value: a.value,
+				"aria-label": K("notes.text"),
+				value: i.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => a.value = e.value
-			}), n("div", {
+				onInput: ({ currentTarget: e }) => i.value = e.value
+			}), z("div", {
 				class: "row",
-				children: [n(j, {
+				children: [z(M, {
 					type: "submit",
 					small: !0,
-					children: G("notes.save")
-				}), n(j, {
+					children: K("notes.save")
+				}), z(M, {
 					bare: !0,
 					small: !0,
-					onClick: () => i.value = !1,
-					children: G("notes.later")
+					onClick: () => r.value = !1,
+					children: K("notes.later")
 				})]
 			})]
 		})
@@ -2922,32 +2922,32 @@ function hp({ one: e }) {
 }
 // src/desk/side/People.tsx
 function gp({ one: e }) {
-	let { here: t, me: i, consults: a } = e.facts.value, o = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return o.length === 0 ? null : n("section", { children: [n("h2", { children: G("people.title") }), n("ul", {
+	let { here: t, me: n, consults: r } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
+	return a.length === 0 ? null : z("section", { children: [z("h2", { children: K("people.title") }), z("ul", {
 		class: "people",
-		children: [o.map((t) => n("li", {
+		children: [a.map((t) => z("li", {
 			class: _p(t) ? "unseen-by-customer" : "",
 			children: [
-				n(re, {
+				z(te, {
 					name: t.nick ?? "",
-					highlighted: t.party === i,
-					...t.role === "bot" ? { icon: r } : {}
+					highlighted: t.party === n,
+					...t.role === "bot" ? { icon: i } : {}
 				}),
-				n("span", {
+				z("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === i ? G("people.you") : K(t.nick)
+					children: t.party === n ? K("people.you") : q(t.nick)
 				}),
-				n("span", {
+				z("span", {
 					class: "small-text soft",
 					children: em(t, e)
 				}),
-				X(e.facts.value) && a.filter(({ agent: e }) => e === t.agent).map((t) => n(al, {
+				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => z(al, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), a.filter(({ agent: e }) => !e).map((t) => n(ol, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => z(ol, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
@@ -2955,92 +2955,92 @@ function gp({ one: e }) {
 }
 var _p = ({ audience: e = "all" }) => e !== "all";
 function em(e, t) {
-	if (e.away) return G("people.away");
-	if (t.model.typists.value.has(e.party)) return G("people.writes");
+	if (e.away) return K("people.away");
+	if (t.model.typists.value.has(e.party)) return K("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? G(`people.${n.mode}`) : e.audience === "supervisors" ? G("people.watches") : _p(e) ? G("people.coaches") : e.role === "customer" ? G("people.customer") : e.party === t.facts.value.me ? G("people.youAnswer") : G(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? K(`people.${n.mode}`) : e.audience === "supervisors" ? K("people.watches") : _p(e) ? K("people.coaches") : e.role === "customer" ? K("people.customer") : e.party === t.facts.value.me ? K("people.youAnswer") : K(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function tm({ desk: e, one: t, isOpen: r, onClose: i }) {
-	let { phase: a, audience: o, invitedAs: s } = t.facts.value;
-	return n("aside", {
-		class: `side ${r ? "open" : ""}`,
-		"aria-label": G("person.title"),
+function tm({ desk: e, one: t, isOpen: n, onClose: r }) {
+	let { phase: i, audience: a, invitedAs: o } = t.facts.value;
+	return z("aside", {
+		class: `side ${n ? "open" : ""}`,
+		"aria-label": K("person.title"),
 		children: [
-			n(j, {
+			z(M, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: w,
-				iconLabel: G("person.close"),
-				onClick: i
+				icon: S,
+				iconLabel: K("person.close"),
+				onClick: r
 			}),
-			C() && a !== "taking" ? n(lp, {
+			O() && i !== "taking" ? z(lp, {
 				desk: e,
 				one: t
-			}) : n(T, { children: [n(sp, { one: t }), !C() && n(pp, { one: t }, t.session)] }),
-			n(hp, { one: t }),
-			n(gp, { one: t }),
-			o === "all" && !s && n(rl, {
+			}) : z(C, { children: [z(sp, { one: t }), !O() && z(pp, { one: t }, t.session)] }),
+			z(hp, { one: t }),
+			z(gp, { one: t }),
+			a === "all" && !o && z(rl, {
 				one: t,
-				hidden: a === "done" || a === "taking"
+				hidden: i === "done" || i === "taking"
 			}),
-			t.canPark && n(su, { one: t })
+			t.canPark && z(su, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var nm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, rm = D(nm());
+var nm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, rm = U(nm());
 addEventListener("hashchange", () => rm.value = nm());
-function im({ desk: t, session: r }) {
-	g(() => e(() => t.socket.lastReceivedAt), [t]);
-	let i = B(!1), { value: a } = t.current, o = t.offers.value.find((e) => e.session === r);
-	return n("div", {
+function im({ desk: e, session: n }) {
+	V(() => t(() => e.socket.lastReceivedAt), [e]);
+	let r = j(!1), { value: i } = e.current, a = e.offers.value.find((e) => e.session === n);
+	return z("div", {
 		class: "staff desk embedded",
 		children: [
-			n("main", { children: [a && !o ? n("div", {
+			z("main", { children: [i && !a ? z("div", {
 				class: "panel",
-				"data-phase": a.facts.value.phase,
-				"data-session": r,
-				children: [n(tf, {
-					desk: t,
-					one: a,
-					onPerson: () => i.value = !i.value
-				}), n(tm, {
-					desk: t,
-					one: a,
-					isOpen: i.value,
-					onClose: () => i.value = !1
+				"data-phase": i.facts.value.phase,
+				"data-session": n,
+				children: [z(tf, {
+					desk: e,
+					one: i,
+					onPerson: () => r.value = !r.value
+				}), z(tm, {
+					desk: e,
+					one: i,
+					isOpen: r.value,
+					onClose: () => r.value = !1
 				})]
-			}) : n("section", {
+			}) : z("section", {
 				class: "sheet wide",
-				"aria-label": G("empty.title"),
-				children: n("div", {
+				"aria-label": K("empty.title"),
+				children: z("div", {
 					class: "empty",
-					children: o ? n("ul", {
-						"aria-label": G("offer.title"),
-						children: n(co, {
-							offer: o,
+					children: a ? z("ul", {
+						"aria-label": K("offer.title"),
+						children: z(so, {
+							offer: a,
 							rings: !0,
-							onAccept: () => t.accept(o),
-							onDecline: () => t.decline(o)
+							onAccept: () => e.accept(a),
+							onDecline: () => e.decline(a)
 						})
-					}) : n("p", {
+					}) : z("p", {
 						role: "status",
-						children: G("embedded.notYours")
+						children: K("embedded.notYours")
 					})
 				})
-			}), n(op, { desk: t })] }),
-			n(ap, { desk: t }),
-			n("footer", {
-				class: `status ${tn.value ? "" : "lost"}`,
+			}), z(op, { desk: e })] }),
+			z(ap, { desk: e }),
+			z("footer", {
+				class: `status ${rn.value ? "" : "lost"}`,
 				children: [
-					n("h1", {
+					z("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					n("span", { class: "grow" }),
-					n(mn, { state: t.socket.state.value })
+					z("span", { class: "grow" }),
+					z(_n, { state: e.socket.state.value })
 				]
 			})
 		]
@@ -3048,95 +3048,95 @@ function im({ desk: t, session: r }) {
 }
 // src/desk/parking/WorkbinLists.tsx
 function am({ desk: e }) {
-	let t = E.value.filter(({ personal: e, own: t }) => e && !t);
-	return n(T, { children: [e.workbins.listings.value.map((t) => n(om, {
+	let t = gn.value.filter(({ personal: e, own: t }) => e && !t);
+	return z(C, { children: [e.workbins.listings.value.map((t) => z(om, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && n("select", {
+	}, t.workbin)), t.length > 0 && z("select", {
 		class: "field colleague-workbin",
-		"aria-label": G("workbin.colleague"),
+		"aria-label": K("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [n("option", {
+		children: [z("option", {
 			value: "",
-			children: G("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => n("option", {
+			children: K("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => z("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
 function om({ desk: e, listing: t }) {
-	let { workbin: r, hasMore: i } = t, a = t.entries.filter(({ session: t }) => !e.isActive(t));
-	if (a.length === 0 && r !== e.workbins.colleague.value) return null;
-	let o = _(r);
-	return n("section", {
+	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
+	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
+	let a = T(n);
+	return z("section", {
 		class: "workbin",
-		"aria-label": o,
+		"aria-label": a,
 		children: [
-			n("h2", { children: [
-				n("b", { children: o }),
+			z("h2", { children: [
+				z("b", { children: a }),
 				" ",
-				a.length,
-				i && "+",
+				i.length,
+				r && "+",
 				" ",
-				n("span", { children: G("workbin.order") })
+				z("span", { children: K("workbin.order") })
 			] }),
-			n("ul", { children: a.map((t) => n(sm, {
+			z("ul", { children: i.map((t) => z(sm, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			i && n(j, {
+			r && z(M, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => e.workbins.showMore(r),
-				children: G("workbin.more")
+				onClick: () => e.workbins.showMore(n),
+				children: K("workbin.more")
 			})
 		]
 	});
 }
 function sm({ desk: e, entry: t }) {
-	let { session: r, nick: i, due: a, unread: s, head: c } = t, l = K(i), u = e.preview.value?.session === r;
-	return n("li", {
+	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = q(r), c = e.preview.value?.session === n;
+	return z("li", {
 		class: "takeable",
-		children: [n("button", {
+		children: [z("button", {
 			type: "button",
-			class: `line brief ${s ? "unread" : ""} ${u ? "here" : ""}`,
-			"aria-current": u ? "true" : void 0,
+			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
+			"aria-current": c ? "true" : void 0,
 			onClick: () => e.showPreview(t),
 			children: [
-				n(o, {}),
-				n("span", {
+				z(ar, {}),
+				z("span", {
 					class: "name",
 					children: [
-						n("b", {
+						z("b", {
 							class: "cut",
 							dir: "auto",
-							children: l
+							children: s
 						}),
-						s && n("span", {
+						a && z("span", {
 							class: "count",
-							children: G("workbin.unread")
+							children: K("workbin.unread")
 						}),
-						n(W, {
-							channel: c.channel,
+						z(G, {
+							channel: o.channel,
 							bare: !0
 						})
 					]
 				}),
-				n("span", {
+				z("span", {
 					class: "time",
-					children: L(a, z.value)
+					children: I(i, R.value)
 				})
 			]
-		}), n(j, {
+		}), z(M, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("workbin.resumeWhom", { name: l }),
-			disabled: e.pulling.value.has(r),
-			onClick: () => void e.pull(r),
-			children: G("workbin.resume")
+			"aria-label": K("workbin.resumeWhom", { name: s }),
+			disabled: e.pulling.value.has(n),
+			onClick: () => void e.pull(n),
+			children: K("workbin.resume")
 		})]
 	});
 }
@@ -3167,7 +3167,7 @@ function fm(e) {
 }
 function pm(e) {
 	let t;
-	return m(() => {
+	return D(() => {
 		let n = e();
 		return t = t && cm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
@@ -3183,65 +3183,65 @@ function mm(e, t) {
 }
 // src/desk/list/Line.tsx
 var hm = 300;
-function gm({ one: e, isHere: t, brief: r, onOpen: i }) {
-	let { nick: a, last: o, since: s, phase: c, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = K(a), m = e.model.typists.value.has(l), h = o?.by === e.facts.value.customer, g = M(() => !o || h ? o?.text ?? "" : na(o.text), [o, h]), _ = t || c === "done" ? "" : e.unsent, v = _ || (m ? G("line.writes") : c === "taking" ? G("line.taking") : g), y = n("span", {
+function gm({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { nick: i, last: o, since: s, phase: c, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = q(i), m = e.model.typists.value.has(l), h = o?.by === e.facts.value.customer, g = a(() => !o || h ? o?.text ?? "" : ta(o.text), [o, h]), _ = t || c === "done" ? "" : e.unsent, v = _ || (m ? K("line.writes") : c === "taking" ? K("line.taking") : g), y = z("span", {
 		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && n("b", {
+		children: [_ && z("b", {
 			class: "draft",
-			children: [G("line.draft"), " "]
+			children: [K("line.draft"), " "]
 		}), v]
-	}), b = s && !r ? k(s) : 0, x = fo(e.facts.value);
-	return n("li", { children: n("button", {
+	}), b = s && !n ? k(s) : 0, x = uo(e.facts.value);
+	return z("li", { children: z("button", {
 		type: "button",
-		class: `line ${r ? "brief" : `tide ${x || b >= hm ? "hot" : b >= hm * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${x || b >= hm ? "hot" : b >= hm * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
 		style: { "--t": x ? 1 : b / hm },
-		onClick: () => i(e.session),
+		onClick: () => r(e.session),
 		children: [
-			n(fr, { channel: d }),
-			n("span", {
+			z(dr, { channel: d }),
+			z("span", {
 				class: "name",
 				children: [
-					n("b", {
+					z("b", {
 						class: "cut",
 						dir: "auto",
 						children: p
 					}),
-					f > 0 && n("span", {
+					f > 0 && z("span", {
 						class: "count",
-						children: [f, n("span", {
+						children: [f, z("span", {
 							class: "unseen",
-							children: [" ", G("line.unread", { count: f })]
+							children: [" ", K("line.unread", { count: f })]
 						})]
 					}),
-					n(W, {
+					z(G, {
 						channel: d,
 						bare: !0
 					}),
-					x && n("span", {
+					x && z("span", {
 						class: "overdue",
-						children: G("line.overdue")
+						children: K("line.overdue")
 					}),
-					u && n("span", {
+					u && z("span", {
 						class: `invited ${u}`,
-						children: G(`invite.${u}`)
+						children: K(`invite.${u}`)
 					}),
-					r && y
+					n && y
 				]
 			}),
-			n("span", {
+			z("span", {
 				class: "time",
-				children: s && !r ? U(b) : o && n(_m, { at: o.at })
+				children: s && !n ? H(b) : o && z(_m, { at: o.at })
 			}),
-			!r && y
+			!n && y
 		]
 	}) });
 }
 function _m({ at: e }) {
 	let t = Math.floor(k(e) / 60);
-	return t < 1 ? n(T, { children: G("line.now") }) : t < 60 ? n(T, { children: G("line.minutes", { minutes: t }) }) : n(T, { children: rt(e, z.value) === 0 ? de(e) : en(e, z.value) });
+	return t < 1 ? z(C, { children: K("line.now") }) : t < 60 ? z(C, { children: K("line.minutes", { minutes: t }) }) : z(C, { children: rr(e, R.value) === 0 ? c(e) : _t(e, R.value) });
 }
 // src/desk/list/Lines.tsx
 var eh = 8e3, th = {
@@ -3250,97 +3250,97 @@ var eh = 8e3, th = {
 	filing: "list.file",
 	finished: "list.newest"
 };
-function nh({ desk: e, onCommands: t, onOpen: r }) {
-	let { order: i, onPointer: a, onRest: o } = ah(e), { value: s } = e.offers;
-	return n("aside", {
+function nh({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = ah(e), { value: o } = e.offers;
+	return z("aside", {
 		class: "lines",
-		"aria-label": G("list.title"),
+		"aria-label": K("list.title"),
 		children: [
-			n("h1", {
+			z("h1", {
 				class: "unseen",
-				children: G("list.title")
+				children: K("list.title")
 			}),
-			n(fc, {
+			z(fc, {
 				desk: e,
 				onCommands: t
 			}),
-			n("p", {
+			z("p", {
 				class: "unseen",
 				role: "alert",
-				children: s[0] && Y(s[0], "notify.offer")
+				children: o[0] && X(o[0], "notify.offer")
 			}),
-			n(rh, { desk: e }),
-			n(pc, { desk: e }),
-			n("ul", {
+			z(rh, { desk: e }),
+			z(pc, { desk: e }),
+			z("ul", {
 				class: "offers",
-				"aria-label": G("offer.title"),
-				children: s.map((t, r) => n(co, {
+				"aria-label": K("offer.title"),
+				children: o.map((t, n) => z(so, {
 					offer: t,
-					rings: r === 0,
+					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			n("div", {
+			z("div", {
 				class: "scroll",
-				onPointerMove: a,
-				onPointerLeave: o,
-				onFocusIn: a,
-				onFocusOut: o,
+				onPointerMove: i,
+				onPointerLeave: a,
+				onFocusIn: i,
+				onFocusOut: a,
 				children: [
-					cm.map((t) => (t === "waiting" || i[t].length > 0) && n(ih, {
+					cm.map((t) => (t === "waiting" || r[t].length > 0) && z(ih, {
 						part: t,
-						order: i,
+						order: r,
 						desk: e,
-						onOpen: r
+						onOpen: n
 					}, t)),
-					n(ll, { desk: e }),
-					n(am, { desk: e })
+					z(ll, { desk: e }),
+					z(am, { desk: e })
 				]
 			})
 		]
 	});
 }
 function rh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(fo).map(({ nick: e }) => G("sheet.overdue", { name: A(K(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => G("workbin.wrote", { name: A(K(e)) }))];
-	return n("p", {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => K("sheet.overdue", { name: n(q(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => K("workbin.wrote", { name: n(q(e)) }))];
+	return z("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function ih({ part: e, order: t, desk: r, onOpen: i }) {
-	let a = `part-${e}`, { value: o } = r.conversations;
-	return n("section", {
-		"aria-labelledby": a,
+function ih({ part: e, order: t, desk: n, onOpen: r }) {
+	let i = `part-${e}`, { value: a } = n.conversations;
+	return z("section", {
+		"aria-labelledby": i,
 		class: e,
-		children: [n("h2", { children: [
-			n("b", {
-				id: a,
-				children: G(`list.${e}`)
+		children: [z("h2", { children: [
+			z("b", {
+				id: i,
+				children: K(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && n("span", { children: G(th[e]) })
-		] }), n("ul", { children: t[e].map((t) => {
-			let a = o.get(t);
-			return a ? n(gm, {
-				one: a,
+			t[e].length > 1 && z("span", { children: K(th[e]) })
+		] }), z("ul", { children: t[e].map((t) => {
+			let i = a.get(t);
+			return i ? z(gm, {
+				one: i,
 				brief: e !== "waiting",
-				isHere: t === r.chosen.value,
-				onOpen: i
+				isHere: t === n.chosen.value,
+				onOpen: r
 			}, t) : null;
 		}) })]
 	});
 }
 function ah(e) {
-	let t = B(!1), n = P(e.order.peek()), r = P(void 0), { value: i } = e.order;
+	let t = j(!1), n = P(e.order.peek()), r = P(void 0), { value: i } = e.order;
 	n.current = t.value ? mm(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return g(() => a, []), {
+	return V(() => a, []), {
 		order: n.current,
 		onPointer: () => {
 			clearTimeout(r.current), r.current = setTimeout(a, eh), t.value = !0;
@@ -3351,74 +3351,74 @@ function ah(e) {
 // src/desk/list/Status.tsx
 var oh = 2, sh = ({ frame: e }) => e.op === "send" || e.op === "note";
 function ch({ desk: e }) {
-	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${A(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(sh).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, oh);
-	return n(T, { children: [
-		t && n("span", { children: [
-			n("b", { children: r }),
+	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${n(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(sh).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, oh);
+	return z(C, { children: [
+		t && z("span", { children: [
+			z("b", { children: r }),
 			" ",
-			G(r === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			K(r === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		i && n("span", {
+		i && z("span", {
 			class: "cut",
-			children: G("status.external", { names: i })
+			children: K("status.external", { names: i })
 		}),
-		o.map(({ queue: e, waiting: t, longest_since: r }) => n("span", { children: [
-			N(e),
+		o.map(({ queue: e, waiting: t, longest_since: n }) => z("span", { children: [
+			W(e),
 			":",
 			" ",
-			t ? G("status.line", {
+			t ? K("status.line", {
 				count: t,
-				time: r ? U(k(r)) : ""
-			}) : G("status.nobody")
+				time: n ? H(k(n)) : ""
+			}) : K("status.nobody")
 		] }, e)),
-		!tn.value && n(T, { children: [a > 0 && n("span", { children: G("status.unsent", { count: a }) }), n("button", {
+		!rn.value && z(C, { children: [a > 0 && z("span", { children: K("status.unsent", { count: a }) }), z("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: G("status.try")
+			children: K("status.try")
 		})] }),
-		ps.value && $.value !== "off" && n("span", {
+		fs.value && $.value !== "off" && z("span", {
 			class: "mute",
-			children: G("status.mute")
+			children: K("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
 function lh({ desk: e, entry: t }) {
-	let r = e.workbins.find(t.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? t, u = K(a), d = c ? G("workbin.wrote", { name: A(u) }) : G("done.parked", { due: L(s) });
-	return n("section", {
+	let r = e.workbins.find(t.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? t, u = q(a), d = c ? K("workbin.wrote", { name: n(u) }) : K("done.parked", { due: I(s) });
+	return z("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": G("sheet.title", { name: u }),
+		"aria-label": K("sheet.title", { name: u }),
 		children: [
-			n("header", { children: [
-				n("h2", {
+			z("header", { children: [
+				z("h2", {
 					class: "cut",
 					dir: "auto",
 					children: u
 				}),
-				n(W, { channel: l.channel }),
-				n("span", {
+				z(G, { channel: l.channel }),
+				z("span", {
 					class: "soft cut grow",
-					children: F(o)
+					children: v(o)
 				})
 			] }),
-			n(_u, { session: i }, l.last_activity),
-			n("div", {
+			z(_u, { session: i }, l.last_activity),
+			z("div", {
 				class: "done row",
 				children: [
-					n("span", {
+					z("span", {
 						class: "grow",
-						children: r ? d : G("workbin.gone")
+						children: r ? d : K("workbin.gone")
 					}),
-					r && n(j, {
+					r && z(M, {
 						primary: !0,
 						disabled: e.pulling.value.has(i),
 						onClick: () => void e.pull(i),
-						children: G("workbin.resume")
+						children: K("workbin.resume")
 					}),
-					n(j, {
+					z(M, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: G("done.close")
+						children: K("done.close")
 					})
 				]
 			})
@@ -3427,69 +3427,69 @@ function lh({ desk: e, entry: t }) {
 }
 // src/desk/sheet/Empty.tsx
 function uh({ desk: e }) {
-	let t = e.own.value?.state === "ready", r = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? cl(e)[0], [i] = e.offers.value;
-	return i ? n("section", {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? cl(e)[0], [r] = e.offers.value;
+	return r ? z("section", {
 		class: "sheet wide",
-		"aria-label": G("empty.title"),
-		children: n("div", {
+		"aria-label": K("empty.title"),
+		children: z("div", {
 			class: "empty",
 			children: [
-				n(dh, {}),
-				n("h2", { children: Y(i, "title.offer") }),
-				n("p", { children: G("empty.offer", { key: J("accept") }) })
+				z(dh, {}),
+				z("h2", { children: X(r, "title.offer") }),
+				z("p", { children: K("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : n("section", {
+	}) : z("section", {
 		class: "sheet wide",
-		"aria-label": G("empty.title"),
-		children: n("div", {
+		"aria-label": K("empty.title"),
+		children: z("div", {
 			class: "empty",
 			children: [
-				n(dh, {}),
-				n("h2", { children: G(r ? "empty.some" : "empty.nobody") }),
-				n("p", { children: G(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && n(j, {
+				z(dh, {}),
+				z("h2", { children: K(n ? "empty.some" : "empty.nobody") }),
+				z("p", { children: K(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && z(M, {
 					primary: !0,
 					onClick: () => {
 						oc(), e.go("ready");
 					},
-					children: G("own.go")
+					children: K("own.go")
 				})
 			]
 		})
 	});
 }
-var dh = () => n("svg", {
+var dh = () => z("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		n("path", {
+		z("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		n("path", {
+		z("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		n("path", {
+		z("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		n("path", {
+		z("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		n("path", {
+		z("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 }), fh = 10, ph = 3e4, mh = [200, 2e3], hh = class {
 	constructor() {
-		R(this, "resource", new or(() => this.read())), R(this, "listings", m(() => this.resource.data.value ?? [])), R(this, "unread", m(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), R(this, "colleague", D("")), R(this, "pages", new Map()), R(this, "timers", []), R(this, "poll", void 0);
+		L(this, "resource", new sr(() => this.read())), L(this, "listings", D(() => this.resource.data.value ?? [])), L(this, "unread", D(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), L(this, "colleague", U("")), L(this, "pages", new Map()), L(this, "timers", []), L(this, "poll", void 0);
 	}
 	start() {
 		this.poll = setInterval(() => document.hidden || void this.resource.load(), ph);
@@ -3513,15 +3513,15 @@ var dh = () => n("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!h.peek()?.services.some((e) => e.async)) return [];
-		E.value = (await pn("GET /v1/workbins", {})).workbins;
-		let e = E.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!x.peek()?.services.some((e) => e.async)) return [];
+		gn.value = (await w("GET /v1/workbins", {})).workbins;
+		let e = gn.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await pn("GET /v1/workbins/{workbin}", {
+			let e = await w("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
@@ -3539,7 +3539,7 @@ var dh = () => n("svg", {
 };
 // src/desk/state/board.ts
 async function gh(e) {
-	await O() && e.send({
+	await le() && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -3547,21 +3547,21 @@ async function gh(e) {
 // src/desk/state/conversation.ts
 var _h = class {
 	constructor(e, t, n) {
-		R(this, "session", void 0), R(this, "model", void 0), R(this, "facts", void 0), R(this, "unread", void 0), R(this, "to", D("all")), R(this, "fresh", D(void 0)), R(this, "past", D(null)), R(this, "dialog", D(null)), R(this, "store", void 0), R(this, "seen", D(0)), R(this, "next", uo), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+		L(this, "session", void 0), L(this, "model", void 0), L(this, "facts", void 0), L(this, "unread", void 0), L(this, "to", U("all")), L(this, "fresh", U(void 0)), L(this, "past", U(null)), L(this, "dialog", U(null)), L(this, "store", void 0), L(this, "seen", U(0)), L(this, "next", lo), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: n,
 			onEvent: (e) => {
-				this.next = po(this.next, e, t.agent);
+				this.next = fo(this.next, e, t.agent);
 			}
-		}), this.facts = m(() => this.model.events.value.length ? this.next : uo), S(() => {
+		}), this.facts = D(() => this.model.events.value.length ? this.next : lo), N(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = m(() => this.news().length);
+		}), this.unread = D(() => this.news().length);
 	}
 	draft(e) {
-		return _i(this.store, `session.${this.session}.draft.${e}`);
+		return gi(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3584,7 +3584,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return X(e) && i(e.service)?.async === !0;
+		return Z(e) && et(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -3594,7 +3594,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = S(() => {
+		let t = this.lastShown, n = N(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -3623,21 +3623,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || _t(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || en(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
 }, eg = 2e3, tg = class {
 	constructor() {
-		R(this, "all", D([])), R(this, "told", new Set());
+		L(this, "all", U([])), L(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? ot.now()
+			heard: t?.heard ?? pn.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ot.now() + eg);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - pn.now() + eg);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3666,7 +3666,7 @@ function ig(e, t) {
 // src/desk/state/desk.ts
 var ag = 10, og = 3e3, sg = 300, cg = class {
 	constructor(e, t = null) {
-		R(this, "agent", void 0), R(this, "socket", void 0), R(this, "store", void 0), R(this, "conversations", D(new Map())), R(this, "own", D(null)), R(this, "wanted", D(null)), R(this, "board", D(null)), R(this, "trouble", D("")), R(this, "tab", void 0), R(this, "chosen", D(null)), R(this, "current", m(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), R(this, "order", void 0), R(this, "offered", new tg()), R(this, "offers", this.offered.all), R(this, "workbins", new hh()), R(this, "preview", D(null)), R(this, "newMessage", D(null)), R(this, "pulling", D(new Set())), R(this, "since", Date.now()), R(this, "reading", void 0), R(this, "ends", []), R(this, "only", void 0), R(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new ft("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ft("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new at(e, {
+		L(this, "agent", void 0), L(this, "socket", void 0), L(this, "store", void 0), L(this, "conversations", U(new Map())), L(this, "own", U(null)), L(this, "wanted", U(null)), L(this, "board", U(null)), L(this, "trouble", U("")), L(this, "tab", void 0), L(this, "chosen", U(null)), L(this, "current", D(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), L(this, "order", void 0), L(this, "offered", new tg()), L(this, "offers", this.offered.all), L(this, "workbins", new hh()), L(this, "preview", U(null)), L(this, "newMessage", U(null)), L(this, "pulling", U(new Set())), L(this, "since", Date.now()), L(this, "reading", void 0), L(this, "ends", []), L(this, "only", void 0), L(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new er("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new er("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new st(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3675,12 +3675,12 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(S(() => this.tab.set("chosen", this.chosen.value)), S(() => this.keepFinished(this.order.value.finished)), S(() => this.read()), S(() => {
-			cs.value && ie(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(N(() => this.tab.set("chosen", this.chosen.value)), N(() => this.keepFinished(this.order.value.finished)), N(() => this.read()), N(() => {
+			ss.value && g(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && O()))), ig(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && le()))), ig(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3688,7 +3688,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return ot.now();
+		return pn.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > og;
@@ -3696,12 +3696,12 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		se(() => {
+		b(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		se(() => {
+		b(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3713,12 +3713,12 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await tt("POST /v1/sessions/{session}/pull", {
+				await se("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: lt() }
+					body: { id: cn() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = st(e);
+				this.trouble.value = ct(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3750,22 +3750,22 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: lt(),
+			id: cn(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await tt("POST /v1/agents/me/state", { body: n });
+			await se("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof gn && (this.trouble.value = a(e.details));
+			e instanceof un && (this.trouble.value = s(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), se(() => {
+		t.delete(e), b(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3775,7 +3775,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && cs.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), sg));
+		e && ss.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), sg));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -3784,10 +3784,10 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = S(() => {
+		let n = N(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = a(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = s(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
@@ -3818,106 +3818,106 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 };
 function lg({ desk: e }) {
-	let t = B(null), r = B(!1), i = B(null), a = B(!1), o = B(!0), { value: s } = e.current, { value: c } = e.preview, l = M(() => ({
+	let t = j(null), n = j(!1), r = j(null), i = j(!1), o = j(!0), { value: s } = e.current, { value: c } = e.preview, l = a(() => ({
 		showCommands: () => t.value = t.value ? null : uf(e, l),
-		showKeys: () => r.value = !0,
-		showPerson: (e) => a.value = e ?? !a.value
-	}), [e]), u = cr((t) => {
+		showKeys: () => n.value = !0,
+		showPerson: (e) => i.value = e ?? !i.value
+	}), [e]), u = _e((t) => {
 		e.choose(t), o.value = !1;
 	}, [e]);
-	return g(() => {
+	return V(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : oo(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), mf(r, e, l) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ao(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), mf(r, e, l) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), g(() => {
-		a.value = !1, o.value = s === null && c === null;
-	}, [s, c]), n(ct, {
+	}, [e]), V(() => {
+		i.value = !1, o.value = s === null && c === null;
+	}, [s, c]), z(ut, {
 		page: "",
 		socket: e.socket,
-		status: n(ch, { desk: e }),
+		status: z(ch, { desk: e }),
 		onKeys: l.showKeys,
 		class: "desk",
 		children: [
-			n("main", {
+			z("main", {
 				class: o.value ? "shows-list" : "",
 				children: [
-					n(nh, {
+					z(nh, {
 						desk: e,
 						onCommands: l.showCommands,
 						onOpen: u
 					}),
-					s ? n("div", {
+					s ? z("div", {
 						class: "panel",
 						"data-phase": s.facts.value.phase,
 						"data-session": s.session,
-						children: [n(tf, {
+						children: [z(tf, {
 							desk: e,
 							one: s,
 							onList: () => o.value = !0,
 							onPerson: () => l.showPerson()
-						}), n(tm, {
+						}), z(tm, {
 							desk: e,
 							one: s,
-							isOpen: a.value,
-							onClose: () => a.value = !1
+							isOpen: i.value,
+							onClose: () => i.value = !1
 						})]
-					}, s.session) : c ? n(lh, {
+					}, s.session) : c ? z(lh, {
 						desk: e,
 						entry: c
-					}, c.session) : n(uh, { desk: e }),
-					n(op, { desk: e })
+					}, c.session) : z(uh, { desk: e }),
+					z(op, { desk: e })
 				]
 			}),
-			t.value && n(ip, {
+			t.value && z(ip, {
 				all: t.value,
 				customer: s?.facts.value.nick ?? "",
 				onContact: (e) => {
-					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : i.value = e;
+					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : r.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			i.value && n(mi, {
-				summary: i.value,
+			r.value && z(pi, {
+				summary: r.value,
 				conversation: s && e.isActive(s.session) ? {
 					session: s.session,
-					name: K(s.facts.value.nick)
+					name: q(s.facts.value.nick)
 				} : void 0,
-				actions: n(_r, {
+				actions: z(gr, {
 					recipient: {
-						name: i.value.names[0] ?? "",
-						identifiers: i.value.identifiers
+						name: r.value.names[0] ?? "",
+						identifiers: r.value.identifiers
 					},
 					onOpen: (t) => {
-						i.value = null, e.newMessage.value = t;
+						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${rn("history")}?session=${e}`),
-				onClose: () => i.value = null
+				onOpen: ({ session: e }) => window.open(`${sn("history")}?session=${e}`),
+				onClose: () => r.value = null
 			}),
-			n(ap, { desk: e }),
-			r.value && n(ep, { onClose: () => r.value = !1 })
+			z(ap, { desk: e }),
+			n.value && z(ep, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
 var ug = document.getElementById("page");
-await t(navigator.languages, mt), ug && fn(n(
+await ee(navigator.languages, hn), ug && it(z(
 	// src/desk/Page.tsx
 	function() {
-		let e = I.value?.agent, { value: t } = rm, r = M(() => I.value ? new cg(I.value, t) : null, [e, t]);
-		return g(() => {
-			if (!r) return;
-			r.start();
-			let e = t ? void 0 : sc(r);
+		let e = F.value?.agent, { value: t } = rm, n = a(() => F.value ? new cg(F.value, t) : null, [e, t]);
+		return V(() => {
+			if (!n) return;
+			n.start();
+			let e = t ? void 0 : sc(n);
 			return () => {
-				e?.(), r.stop();
+				e?.(), n.stop();
 			};
-		}, [r]), r ? t ? n(im, {
-			desk: r,
+		}, [n]), n ? t ? z(im, {
+			desk: n,
 			session: t
-		}, t) : n(lg, { desk: r }, e) : n(ln, {});
+		}, t) : z(lg, { desk: n }, e) : z(fn, {});
 	},
 	{}
 ), ug);

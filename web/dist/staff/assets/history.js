@@ -1,10 +1,10 @@
-import { $t as e, An as t, At as n, Dn as r, En as i, F as a, Ft as o, Gn as s, It as c, J as l, Kn as u, Ln as d, Lt as f, Mn as p, Mt as m, On as h, P as g, Pt as ee, Rn as te, Rt as _, S as ne, Sn as v, Vn as re, Vt as y, Wt as b, X as ie, Xt as ae, Yt as x, Z as oe, _n as se, _t as ce, a as le, c as ue, dt as S, en as de, f as C, fn as et, gn as tt, gt as nt, h as rt, hn as w, i as T, in as E, jn as D, jt as O, kn as k, ln as it, mn as at, mt as ot, o as st, ot as ct, qn as lt, qt as A, r as j, rn as ut, sn as dt, tn as M, un as en, vn as N, yn as tn, zt as P } from "./shared.js";
-import { c as F, f as nn, i as rn, t as an, y as on } from "./channels.js";
-import { a as sn, s as cn, t as I } from "./contacts.js";
-import { n as ln, r as un, t as dn } from "./labels.js";
-import { a as er, b as tr, r as nr, t as rr } from "./talk.js";
+import { An as e, Bn as t, Bt as n, Cn as r, F as i, Ft as a, Gt as o, Ht as s, It as c, J as l, Jn as u, Jt as d, Lt as f, Mn as p, Mt as m, Nn as h, Nt as g, On as ee, P as _, Pn as te, Rt as ne, S as re, Un as ie, X as ae, Xt as v, Yn as oe, Z as se, Zt as ce, _n as le, _t as ue, a as de, an as y, bn as et, c as tt, cn as nt, dn as rt, en as it, f as b, ft as x, gn as S, h as C, hn as at, ht as ot, i as w, in as st, jn as T, jt as E, kn as ct, nn as D, o as lt, ot as ut, pn as dt, qn as O, r as k, tn as en, un as tn, vn as nn, vt as rn, yn as A, zn as j, zt as M } from "./shared.js";
+import { c as N, f as an, i as on, t as sn, y as cn } from "./channels.js";
+import { a as ln, s as un, t as P } from "./contacts.js";
+import { n as dn, r as er, t as tr } from "./labels.js";
+import { a as nr, b as rr, r as ir, t as ar } from "./talk.js";
 // src/history/contribution.ts
-function ir(e, t, n) {
+function or(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -12,19 +12,19 @@ function ir(e, t, n) {
 		denominator: i
 	};
 }
-function ar({ numerator: e, denominator: t = 1 }, n) {
+function sr({ numerator: e, denominator: t = 1 }, n) {
 	let r = e / t;
 	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
-	if (n === "milliseconds") return N(Math.round(r / 1e3));
+	if (n === "milliseconds") return A(Math.round(r / 1e3));
 	let i = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(k.value, {
+	return new Intl.NumberFormat(T.value, {
 		style: i,
 		maximumFractionDigits: 1
 	}).format(r);
 }
-function or(e, t) {
+function cr(e, t) {
 	try {
-		return new Intl.DateTimeFormat(k.value, {
+		return new Intl.DateTimeFormat(T.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
 			timeZone: t
@@ -34,7 +34,7 @@ function or(e, t) {
 	}
 }
 // src/history/i18n.ts
-var L = r({
+var F = ct({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -166,20 +166,20 @@ var L = r({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => i(() => import("./history-de.js"), [], import.meta.url) }), sr = "system.sample", cr = d(!1), lr = (e) => e.some((e) => e.type === "created" && sr in e.data || e.type === "data" && sr in e.set), R = [
+}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), I = "system.sample", L = j(!1), lr = (e) => e.some((e) => e.type === "created" && I in e.data || e.type === "data" && I in e.set), ur = [
 	"agent",
 	"queue",
 	"service",
 	"channel",
 	"tag",
 	"missed_deadline"
-], z = {
+], R = {
 	conversations: [
 		"q",
 		"from",
 		"to",
 		"contact",
-		...R,
+		...ur,
 		"state",
 		"disposition"
 	],
@@ -199,159 +199,159 @@ var L = r({
 		"service_level",
 		"unit",
 		"bot",
-		...R
+		...ur
 	]
-}, ur = [
+}, dr = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], B = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", dr = (e) => B(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
-function H(e) {
-	let t = (t) => t === "tag" ? V(e) : [e[t] ?? ""].filter(Boolean);
-	return z[B(e)].flatMap((e) => t(e).map((t) => [e, t]));
+], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ei = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+function V(e) {
+	let t = (t) => t === "tag" ? B(e) : [e[t] ?? ""].filter(Boolean);
+	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var ei = [
+var ti = [
 	"open",
 	"offline",
 	"closed"
-], U = /^\d{4}-\d{2}-\d{2}$/, ti = (e) => U.test(e);
-function ni(e, t = 0) {
-	if (!U.test(e)) return null;
+], H = /^\d{4}-\d{2}-\d{2}$/, ni = (e) => H.test(e);
+function ri(e, t = 0) {
+	if (!H.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ri(e) {
+function ii(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ii(e) {
+function ai(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ri(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${ii(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+}
+function U(e, t) {
+	let n = ri(t, +(e === "to"));
+	return n ? ai(n) : "";
 }
 function W(e, t) {
-	let n = ni(t, +(e === "to"));
-	return n ? ii(n) : "";
-}
-function G(e, t) {
-	if (U.test(t)) return t;
+	if (H.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ri(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : ii(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ai(e) {
+function oi(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function oi(e) {
-	let t = new URLSearchParams(), n = B(e) !== "figure";
-	for (let r of z[B(e)]) {
+function si(e) {
+	let t = new URLSearchParams(), n = z(e) !== "figure";
+	for (let r of R[z(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = ai(i);
+				let [e, n] = oi(i);
 				t.set(`contact.${e}`, n);
-			} else n && U.test(i) && (r === "from" || r === "to") ? t.set(r, W(r, i)) : t.set(r, i);
+			} else n && H.test(i) && (r === "from" || r === "to") ? t.set(r, U(r, i)) : t.set(r, i);
 		}
 	}
 	return t;
 }
-function K({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
+function G({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(H.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var si = 1e3, q = () => o.value && !c() ? "contact" : "q";
-function ci() {
-	let e = re(null), t = q(), r = T.value[t] ?? "", i = t === "contact" ? "find" : B(T.value) === "items" ? "items" : "text";
-	s(() => {
-		e.current && e.current.value !== r && (e.current.value = r);
-	}, [r]);
-	let a = () => j({
+var ci = 1e3, K = () => c.value && !f() ? "contact" : "q";
+function li() {
+	let e = ie(null), t = K(), n = w.value[t] ?? "", r = t === "contact" ? "find" : z(w.value) === "items" ? "items" : "text";
+	O(() => {
+		e.current && e.current.value !== n && (e.current.value = n);
+	}, [n]);
+	let i = () => k({
 		[t]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return n("form", {
+	return E("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), a();
+			e.preventDefault(), i();
 		},
 		children: [
-			n(ce, {}),
-			n("input", {
+			E(rn, {}),
+			E("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: si,
-				"aria-label": L(`${i}.label`),
-				placeholder: L(`${i}.hint`),
+				maxLength: ci,
+				"aria-label": F(`${r}.label`),
+				placeholder: F(`${r}.hint`),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && r && a();
+					!e.value && n && i();
 				}
 			}),
-			n(g, {
+			E(_, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: L("find.go")
+				children: F("find.go")
 			}),
-			t === "q" && n(li, {})
+			t === "q" && E(ui, {})
 		]
 	});
 }
-function li() {
-	return n(C, {
-		label: L("help.title"),
-		icon: ct,
+function ui() {
+	return E(b, {
+		label: F("help.title"),
+		icon: ut,
 		form: !0,
 		class: "bare",
-		children: n("div", {
+		children: E("div", {
 			class: "search-help",
-			children: [n("dl", { children: [
+			children: [E("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => n("div", { children: [n("dt", { children: n("code", { children: L(`help.${e}Example`) }) }), n("dd", { children: L(`help.${e}`) })] }, e)) }), n("p", {
+			].map((e) => E("div", { children: [E("dt", { children: E("code", { children: F(`help.${e}Example`) }) }), E("dd", { children: F(`help.${e}`) })] }, e)) }), E("p", {
 				class: "soft",
-				children: L("help.more")
+				children: F("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var ui = (e, t) => {
-	let n = G(e, t);
+var di = (e, t) => {
+	let n = W(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(k.value, i).format(r);
-}, di = (e) => e === "web" ? L("filter.web") : ee(e);
-function ea(e, t, n = "") {
+	return new Intl.DateTimeFormat(T.value, i).format(r);
+}, ea = (e) => e === "web" ? F("filter.web") : a(e);
+function ta(e, t, r = "") {
 	switch (e) {
 		case "from":
-		case "to": return L(`filter.${e}Is`, { day: n && !ti(t) ? or(t, n) : ui(e, t) });
+		case "to": return F(`filter.${e}Is`, { day: r && !ni(t) ? cr(t, r) : di(e, t) });
 		case "agent":
-		case "bot": return O(t);
-		case "queue": return _(t);
-		case "service": return y(t);
-		case "unit": return en(t);
-		case "channel": return di(t);
-		case "tag": return b(t);
+		case "bot": return m(t);
+		case "queue": return M(t);
+		case "service": return s(t);
+		case "unit": return rt(t);
+		case "channel": return ea(t);
+		case "tag": return o(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? L(`state.${t}`) : t;
+		].includes(t) ? F(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = ur.find((e) => e === t);
-			return e ? L(`missed.${e}`) : t;
+			let e = dr.find((e) => e === t);
+			return e ? F(`missed.${e}`) : t;
 		}
-		case "disposition": return P(t);
-		case "time": return t === "business" ? L("figure.business") : "";
+		case "disposition": return n(t);
+		case "time": return t === "business" ? F("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
@@ -361,92 +361,92 @@ function ea(e, t, n = "") {
 		case "zone": return t;
 	}
 }
-function ta() {
-	let e = H(T.value).filter(([e]) => e !== q());
-	return n(u, { children: e.map(([e, t]) => {
-		let r = ea(e, t), i = L("filter.away", { filter: `${L(`filter.${e}`)} ${h(r)}` });
-		return n("button", {
+function na() {
+	let t = V(w.value).filter(([e]) => e !== K());
+	return E(u, { children: t.map(([t, n]) => {
+		let r = ta(t, n), i = F("filter.away", { filter: `${F(`filter.${t}`)} ${e(r)}` });
+		return E("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": i,
 			title: i,
-			onClick: () => j(function(e, t, n) {
-				let r = t === "tag" ? V(e).filter((e) => e !== n) : [];
+			onClick: () => k(function(e, t, n) {
+				let r = t === "tag" ? B(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(T.value, e, t), { step: !0 }),
-			children: [n("span", {
+			}(w.value, t, n), { step: !0 }),
+			children: [E("span", {
 				dir: "auto",
 				children: r
-			}), n(l, { size: "small" })]
-		}, `${e} ${t}`);
+			}), E(l, { size: "small" })]
+		}, `${t} ${n}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function na({ text: e }) {
-	let { contacts: t } = cn(e), r = D(null), i = () => r.value = null;
-	return n(u, { children: [t.length > 0 && n("ul", {
+function ra({ text: e }) {
+	let { contacts: t } = un(e), n = h(null), r = () => n.value = null;
+	return E(u, { children: [t.length > 0 && E("ul", {
 		class: "contact-hits",
-		"aria-label": L("contacts.title"),
-		children: t.map((e) => n("li", { children: n("button", {
+		"aria-label": F("contacts.title"),
+		children: t.map((e) => E("li", { children: E("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => r.value = e,
+			onClick: () => n.value = e,
 			children: [
-				n(S, {}),
-				n("b", {
+				E(x, {}),
+				E("b", {
 					class: "cut",
 					dir: "auto",
-					children: ln(e)
+					children: dn(e)
 				}),
-				n("span", {
+				E("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: dn(e)
+					children: tr(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), r.value && n(I, {
-		summary: r.value,
+	}), n.value && E(P, {
+		summary: n.value,
 		onOpen: ({ session: e }) => {
-			i(), j({ session: e }, { step: !0 });
+			r(), k({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: r
 	})] });
 }
 // src/history/finder/Figure.tsx
-function ra() {
-	let e = T.value;
-	return n(u, { children: [n("header", {
+function ia() {
+	let e = w.value;
+	return E(u, { children: [E("header", {
 		class: "figure-heading",
-		children: [n("div", {
+		children: [E("div", {
 			class: "grow",
-			children: [n("p", {
+			children: [E("p", {
 				class: "small-text soft",
-				children: L("figure.title")
-			}), n("h2", {
+				children: F("figure.title")
+			}), E("h2", {
 				dir: "auto",
-				children: e.label ?? en(e.metric ?? "")
+				children: e.label ?? rt(e.metric ?? "")
 			})]
-		}), n(g, {
+		}), E(_, {
 			small: !0,
-			onClick: () => j(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: L("figure.leave")
+			onClick: () => k(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
+			children: F("figure.leave")
 		})]
-	}), n("ul", {
+	}), E("ul", {
 		class: "chips",
-		"aria-label": L("figure.filters"),
-		children: H(e).map(([t, r]) => {
-			let i = ea(t, r, e.zone);
-			return i && n("li", {
+		"aria-label": F("figure.filters"),
+		children: V(e).map(([t, n]) => {
+			let r = ta(t, n, e.zone);
+			return r && E("li", {
 				class: "chip",
 				dir: "auto",
-				children: i
-			}, `${t} ${r}`);
+				children: r
+			}, `${t} ${n}`);
 		})
 	})] });
 }
 // src/history/finder/Filters.tsx
-var ia = [
+var aa = [
 	"contact",
 	"queue",
 	"service",
@@ -454,223 +454,223 @@ var ia = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], aa = 8;
-function oa() {
-	return n(C, {
-		label: L("filter.add"),
+], oa = 8;
+function sa() {
+	return E(b, {
+		label: F("filter.add"),
 		icon: ot,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: n(sa, { held: T.value }, JSON.stringify(T.value))
+		children: E(ca, { held: w.value }, JSON.stringify(w.value))
 	});
 }
-function sa({ held: e }) {
-	let t = D(e.agent ? O(e.agent) : ""), r = D(""), i = (o.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function ca({ held: t }) {
+	let n = h(t.agent ? m(t.agent) : ""), r = h(""), a = (c.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = B(e) === "items", c = (t) => {
-		let n = new FormData(t), a = (e) => String(n.get(e) ?? "").trim(), o = a("agent"), c = er(i, o);
-		if (o && i.length && !c) {
-			r.value = L("filter.unknown", { name: h(o) });
+	})), o = z(t) === "items", s = (n) => {
+		let i = new FormData(n), s = (e) => String(i.get(e) ?? "").trim(), c = s("agent"), l = nr(a, c);
+		if (c && a.length && !l) {
+			r.value = F("filter.unknown", { name: e(c) });
 			return;
 		}
-		t.closest("[popover]")?.hidePopover();
-		let l = ia.filter((e) => n.has(e)).map((e) => [e, a(e)]);
-		j({
-			...Object.fromEntries(l),
-			from: W("from", a("from")),
-			to: W("to", a("to")),
-			...s ? {} : { agent: c?.value ?? o },
-			tag: [...V(e), a("tag")].filter(Boolean).join(","),
+		n.closest("[popover]")?.hidePopover();
+		let u = aa.filter((e) => i.has(e)).map((e) => [e, s(e)]);
+		k({
+			...Object.fromEntries(u),
+			from: U("from", s("from")),
+			to: U("to", s("to")),
+			...o ? {} : { agent: l?.value ?? c },
+			tag: [...B(t), s("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return n("form", {
-		"aria-label": L("filter.title"),
+	return E("form", {
+		"aria-label": F("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), c(e.currentTarget);
+			e.preventDefault(), s(e.currentTarget);
 		},
 		children: [
-			n("div", {
+			E("div", {
 				class: "two",
-				children: [n(a, {
-					label: L("filter.from"),
+				children: [E(i, {
+					label: F("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: G("from", e.from ?? "")
-				}), n(a, {
-					label: L("filter.to"),
+					defaultValue: W("from", t.from ?? "")
+				}), E(i, {
+					label: F("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: G("to", e.to ?? "")
+					defaultValue: W("to", t.to ?? "")
 				})]
 			}),
-			!s && q() === "q" && n(a, {
-				label: L("filter.contact"),
-				hint: L("find.hint"),
+			!o && K() === "q" && E(i, {
+				label: F("filter.contact"),
+				hint: F("find.hint"),
 				name: "contact",
-				defaultValue: e.contact ?? ""
+				defaultValue: t.contact ?? ""
 			}),
-			!s && x.value && n(la, {
-				agents: i,
-				text: t,
+			!o && v.value && E(ua, {
+				agents: a,
+				text: n,
 				trouble: r
 			}),
-			!s && n(ca, { held: e }),
-			n(g, {
+			!o && E(la, { held: t }),
+			E(_, {
 				type: "submit",
 				primary: !0,
-				children: L("filter.go")
+				children: F("filter.go")
 			})
 		]
 	});
 }
-function ca({ held: e }) {
-	let t = o.value, r = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = V(e), s = a.length < aa ? m().filter((e) => !a.includes(e)) : [], l = L("filter.any");
-	return n("div", {
+function la({ held: e }) {
+	let t = c.value, r = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = B(e), l = a.length < oa ? g().filter((e) => !a.includes(e)) : [], d = F("filter.any");
+	return E("div", {
 		class: "two",
 		children: [
-			n(J, {
+			E(q, {
 				name: "queue",
 				held: e,
-				any: l,
-				all: t?.queues.map(({ queue: e }) => [e, _(e)])
+				any: d,
+				all: t?.queues.map(({ queue: e }) => [e, M(e)])
 			}),
-			n(J, {
+			E(q, {
 				name: "service",
 				held: e,
-				any: l,
-				all: t?.services.map(({ service: e }) => [e, y(e)])
+				any: d,
+				all: t?.services.map(({ service: e }) => [e, s(e)])
 			}),
-			n(J, {
+			E(q, {
 				name: "state",
 				held: e,
-				any: l,
-				all: ei.map((e) => [e, L(`state.${e}`)])
+				any: d,
+				all: ti.map((e) => [e, F(`state.${e}`)])
 			}),
-			n(J, {
+			E(q, {
 				name: "disposition",
 				held: e,
-				any: l,
-				all: r.length ? r.map((e) => [e, P(e)]) : void 0
+				any: d,
+				all: r.length ? r.map((e) => [e, n(e)]) : void 0
 			}),
-			c() && n(u, { children: [n(J, {
+			f() && E(u, { children: [E(q, {
 				name: "channel",
 				held: e,
-				any: l,
-				all: i.map((e) => [e, di(e)])
-			}), n(J, {
+				any: d,
+				all: i.map((e) => [e, ea(e)])
+			}), E(q, {
 				name: "missed_deadline",
 				held: e,
-				any: l,
-				all: ur.map((e) => [e, L(`deadline.${e}`)])
+				any: d,
+				all: dr.map((e) => [e, F(`deadline.${e}`)])
 			})] }),
-			s.length > 0 && n(J, {
+			l.length > 0 && E(q, {
 				name: "tag",
 				held: {},
-				any: l,
-				all: s.map((e) => [e, b(e)])
+				any: d,
+				all: l.map((e) => [e, o(e)])
 			})
 		]
 	});
 }
-function la({ agents: e, text: t, trouble: r }) {
-	return n(nr, {
+function ua({ agents: e, text: t, trouble: n }) {
+	return E(ir, {
 		name: "agent",
-		label: L("filter.agent"),
+		label: F("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
-			t.value = e, r.value = "";
+			t.value = e, n.value = "";
 		},
-		trouble: r.value
+		trouble: n.value
 	});
 }
-function J({ name: e, held: t, any: r, all: i }) {
-	let o = t[e] ?? "", s = L(`filter.${e}`);
-	if (!i) return n(a, {
-		label: s,
+function q({ name: e, held: t, any: n, all: r }) {
+	let a = t[e] ?? "", o = F(`filter.${e}`);
+	if (!r) return E(i, {
+		label: o,
 		name: e,
-		defaultValue: o
+		defaultValue: a
 	});
-	let c = i.map(([e = "", t = e]) => ({
+	let s = r.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return o && !c.some((e) => e.value === o) && c.push({
-		value: o,
-		label: o
-	}), n(a, {
-		label: s,
+	return a && !s.some((e) => e.value === a) && s.push({
+		value: a,
+		label: a
+	}), E(i, {
+		label: o,
 		name: e,
-		choices: c,
-		emptyLabel: r,
-		value: o
-	}, c.length);
+		choices: s,
+		emptyLabel: n,
+		value: a
+	}, s.length);
 }
 // src/history/opening.ts
-var ua = 20, da = 5, eo = 3, to = 200;
-function no(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = rn(e).events.find((e) => rt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && rt(n)) ?? "").slice(0, to);
+var da = 20, eo = 5, to = 3, no = 200;
+function ro(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => C(e) && t.some(({ party: t }) => t === e.by)), r = ((n && C(n)) ?? "").slice(0, no);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
 		isSample: lr(e)
 	};
 }
-async function ro(e, t) {
+async function io(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < da && t(); r += 1) {
-		let t = await A("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < eo && t(); r += 1) {
+		let t = await d("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: ua,
+				limit: da,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || no(n).text) break;
+		if (n.push(...t.events), !t.more || ro(n).text) break;
 		i = t.next;
 	}
-	return no(n);
+	return ro(n);
 }
-var Y = [];
+var J = [];
 // src/history/finder/ResultLink.tsx
-function io({ parameter: e, id: t, title: r, at: i, children: a }) {
-	let o = T.value[e], s = se(i, Date.now()) < 2, c = dr(T.value);
-	return n("li", { children: n("a", {
+function ao({ parameter: e, id: t, title: n, at: i, children: a }) {
+	let o = w.value[e], s = nn(i, Date.now()) < 2, c = ei(w.value);
+	return E("li", { children: E("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...T.value,
+			...w.value,
 			[e]: t
 		})}`,
 		"aria-current": o === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), j({ [e]: t }, { step: !o }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), k({ [e]: t }, { step: !o }));
 		},
 		children: [
-			n("b", {
+			E("b", {
 				class: "cut",
 				dir: "auto",
-				children: r
+				children: n
 			}),
-			n("time", {
+			E("time", {
 				dateTime: i,
-				title: c || tn(i),
-				children: c ? or(i, c) : s ? `${w(i)}, ${v(i)}` : w(i)
+				title: c || et(i),
+				children: c ? cr(i, c) : s ? `${S(i)}, ${r(i)}` : S(i)
 			}),
 			a
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function ao({ snippets: e }) {
-	return n(u, { children: e.map(({ parts: e }, t) => n("span", {
+function Y({ snippets: e }) {
+	return E(u, { children: e.map(({ parts: e }, t) => E("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, r) => t ? n("mark", { children: e }, r) : e)
+		children: e.map(({ text: e, match: t }, n) => t ? E("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
@@ -680,87 +680,87 @@ var oo = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.ph
 	"offline"
 ];
 function co({ head: e, contribution: t }) {
-	let { session: r, service: i, queue: a, agents: o, disposition: c, started: l, messages: u, state: d } = e, f = D(null);
-	s(() => {
+	let { session: r, service: i, queue: a, agents: o, disposition: c, started: l, messages: u, state: d } = e, f = h(null);
+	O(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (Y.length < eo ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => ut(() => ro(e, t))).catch(() => null);
-			return Y.push(n), n;
+			let n = (J.length < to ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => st(() => io(e, t))).catch(() => null);
+			return J.push(n), n;
 		}(r, () => e).then((t) => {
-			e && t && (f.value = t, t.isSample && (cr.value = !0));
+			e && t && (f.value = t, t.isSample && (L.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
 		r,
 		u,
-		F.value
+		N.value
 	]);
-	let p = a ? _(a) : y(i), m = c && P(c) || (so.includes(d) ? L(`state.${d}`) : ""), h = oo(e, f.value?.nick) || L("finds.customer");
-	return n(io, {
+	let p = a ? M(a) : s(i), g = c && n(c) || (so.includes(d) ? F(`state.${d}`) : ""), ee = oo(e, f.value?.nick) || F("finds.customer");
+	return E(ao, {
 		parameter: "session",
 		id: r,
-		title: h,
+		title: ee,
 		at: l,
 		children: [
-			e.snippets?.length ? n(ao, { snippets: e.snippets }) : n("span", {
+			e.snippets?.length ? E(Y, { snippets: e.snippets }) : E("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: f.value?.text
 			}),
-			n("span", {
+			E("span", {
 				class: "cut",
 				children: [
-					n(on, { channel: e.channel }),
+					E(cn, { channel: e.channel }),
 					" ",
-					[p, o.map(O).join(", ")].filter(Boolean).join(", ")
+					[p, o.map(m).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			n("span", {
+			E("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? n("b", { children: t }) : m || L("finds.messages", { count: u })
+				children: t ? E("b", { children: t }) : g || F("finds.messages", { count: u })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function lo({ found: { item: e, at: t, contact_name: r, snippets: i } }) {
-	return n(io, {
+function lo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
+	return E(ao, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			i.length > 0 ? n(ao, { snippets: i }) : n("span", {
+			r.length > 0 ? E(Y, { snippets: r }) : E("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			n("span", {
+			E("span", {
 				class: "cut",
 				dir: "auto",
-				children: r
+				children: n
 			}),
-			n("span", {
+			E("span", {
 				class: "end",
-				children: un(e.kind)
+				children: er(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var uo = 500, es = 1e6, X = d(null);
+var uo = 500, es = 1e6, X = j(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${ae.peek()?.token ?? ""}` }, r = await fetch(new URL(e, dt), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${ce.peek()?.token ?? ""}` }, r = await fetch(new URL(e, nt), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new M(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new M(r?.status ?? 0);
-		await it(250 * 2 ** t);
+		if (r && r.status < 500 && r.status !== 429) throw new D(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new D(r?.status ?? 0);
+		await tn(250 * 2 ** t);
 	}
 }
-var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof M && !t.retryable ? Z(e) : Promise.reject(t));
+var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof D && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -771,7 +771,7 @@ function Q(e, t, n) {
 var ns = (e) => e.slice(e.indexOf("\n") + 1), rs = (e) => e.split("\n").length - 1;
 async function is(e, t) {
 	X.value = { rows: 0 };
-	let n = oi(e);
+	let n = si(e);
 	n.set("limit", String(uo)), n.set("format", t);
 	let r = [];
 	try {
@@ -803,187 +803,187 @@ async function as(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function os() {
-	let e = D(!1), t = (t) => {
-		e.value = !1, is(T.value, t).catch(() => e.value = !0);
+	let e = h(!1), t = (t) => {
+		e.value = !1, is(w.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? n("span", {
+	return X.value ? E("span", {
 		class: "row",
 		role: "status",
-		children: [L("save.goes", { count: X.value.rows }), n(g, {
+		children: [F("save.goes", { count: X.value.rows }), E(_, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
-			children: L("save.stop")
+			children: F("save.stop")
 		})]
-	}) : n(u, { children: [e.value && n("span", {
+	}) : E(u, { children: [e.value && E("span", {
 		role: "alert",
-		children: L("save.failed")
-	}), n(C, {
-		label: L("save.title"),
-		icon: oe,
+		children: F("save.failed")
+	}), E(b, {
+		label: F("save.title"),
+		icon: se,
 		worded: !0,
-		children: [n(g, {
+		children: [E(_, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: L("save.csv")
-		}), n(g, {
+			children: F("save.csv")
+		}), E(_, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: L("save.json")
+			children: F("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
 function ss() {
-	return n("fieldset", {
+	return E("fieldset", {
 		class: "switch views",
-		children: [n("legend", {
+		children: [E("legend", {
 			class: "unseen",
-			children: L("view.title")
-		}), ["conversations", "items"].map((e) => n("label", { children: [n("input", {
+			children: F("view.title")
+		}), ["conversations", "items"].map((e) => E("label", { children: [E("input", {
 			type: "radio",
 			name: "view",
-			checked: B(T.value) === e,
-			onChange: () => j({
+			checked: z(w.value) === e,
+			onChange: () => k({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), L(`view.${e}`)] }, e))]
+		}), F(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
 function cs({ finds: e }) {
-	let t = !K(T.value), r = t ? e.results.value : [], i = B(T.value), a = function(e) {
-		let t = ne(async () => e ? A("GET /v1/statistics/metrics", {}) : null, e).data.value;
+	let t = !G(w.value), n = t ? e.results.value : [], r = z(w.value), i = function(e) {
+		let t = re(async () => e ? d("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(T.value.metric ?? "");
-	return n("section", {
+	}(w.value.metric ?? "");
+	return E("section", {
 		class: "finder",
-		"aria-label": L("finds.title"),
+		"aria-label": F("finds.title"),
 		children: [
-			n(i === "figure" ? ra : ls, {}),
-			n("div", {
+			E(r === "figure" ? ia : ls, {}),
+			E("div", {
 				class: "count-line",
 				children: [
-					n("span", {
+					E("span", {
 						role: "status",
 						children: t && us(e)
 					}),
-					cr.value && n("span", {
+					L.value && E("span", {
 						class: "chip sample",
-						children: L("sample")
+						children: F("sample")
 					}),
-					r.length > 0 && i === "conversations" && n(os, {})
+					n.length > 0 && r === "conversations" && E(os, {})
 				]
 			}),
-			n("div", {
+			E("div", {
 				role: "status",
-				children: [e.completeFrom.value && n("p", {
+				children: [e.completeFrom.value && E("p", {
 					class: "notice",
-					children: L("finds.incomplete", { time: tt(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && n("p", {
+					children: F("finds.incomplete", { time: le(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && E("p", {
 					class: "notice",
-					children: L("figure.unlisted", { count: e.unlisted.value })
+					children: F("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			n("div", {
+			E("div", {
 				class: "roll-list",
 				children: [
-					n(ds, { finds: e }),
-					n("ul", { children: r.map((e) => "head" in e ? n(co, {
+					E(ds, { finds: e }),
+					E("ul", { children: n.map((e) => "head" in e ? E(co, {
 						head: e.head,
-						contribution: e.share && ar(e.share, a)
-					}, e.id) : n(lo, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && n(ec, { finds: e })
+						contribution: e.share && sr(e.share, i)
+					}, e.id) : E(lo, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && E(ec, { finds: e })
 				]
 			})
 		]
 	});
 }
 function ls() {
-	let { q: e, contact: t } = T.value, r = B(T.value) === "items";
-	return n(u, { children: [
-		n(ci, {}),
-		(r || c() && x.value) && n(ss, {}),
-		c() && !r && n(na, { text: t ?? e ?? "" }),
-		n("div", {
+	let { q: e, contact: t } = w.value, n = z(w.value) === "items";
+	return E(u, { children: [
+		E(li, {}),
+		(n || f() && v.value) && E(ss, {}),
+		f() && !n && E(ra, { text: t ?? e ?? "" }),
+		E("div", {
 			class: "chips",
-			children: [n(ta, {}), n(oa, {})]
+			children: [E(na, {}), E(sa, {})]
 		})
 	] });
 }
 function us({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return F(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? L("finds.some", { count: i }) : L(B(T.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? F("finds.some", { count: i }) : F(z(w.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function ds({ finds: e }) {
-	let t = B(T.value), r = H(T.value).length > 0, i = r && t !== "figure" && n(g, {
-		onClick: () => j(Object.fromEntries(z[t].map((e) => [e, ""])), { step: !0 }),
-		children: L("filter.allAway")
+function ds({ finds: t }) {
+	let n = z(w.value), r = V(w.value).length > 0, i = r && n !== "figure" && E(_, {
+		onClick: () => k(Object.fromEntries(R[n].map((e) => [e, ""])), { step: !0 }),
+		children: F("filter.allAway")
 	});
-	if (K(T.value)) return n($, {
-		title: L("finds.backwards"),
-		how: L("finds.backwardsHow"),
+	if (G(w.value)) return E($, {
+		title: F("finds.backwards"),
+		how: F("finds.backwardsHow"),
 		more: i
 	});
-	if (e.state.value === "refused") {
-		let { detail: t = "", title: r = "", code: a, field: o } = e.refusal.value ?? {};
+	if (t.state.value === "refused") {
+		let { detail: n = "", title: r = "", code: a, field: o } = t.refusal.value ?? {};
 		if (a === "search_unavailable") {
-			let t = n(g, {
-				onClick: () => void e.reload(),
-				children: L("sheet.again")
+			let e = E(_, {
+				onClick: () => void t.reload(),
+				children: F("sheet.again")
 			});
-			return n($, {
-				title: L("finds.unavailable"),
-				how: L("finds.unavailableHow"),
-				more: t
+			return E($, {
+				title: F("finds.unavailable"),
+				how: F("finds.unavailableHow"),
+				more: e
 			});
 		}
-		let s = L("finds.refusedHow", { detail: h((t || r).replace(/\.$/, "")) }), c = a === "malformed_query" && o === "q" ? L("finds.badText") : s;
-		return n($, {
-			title: L("finds.refused"),
+		let s = F("finds.refusedHow", { detail: e((n || r).replace(/\.$/, "")) }), c = a === "malformed_query" && o === "q" ? F("finds.badText") : s;
+		return E($, {
+			title: F("finds.refused"),
 			how: c,
 			more: i
 		});
 	}
-	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let a = r ? "none" : "empty", o = t === "items" ? "items" : "finds", s = t === "figure" ? "figure.noneHow" : T.value.q ? "text.noneHow" : `${o}.${a}How`;
-	return n($, {
-		title: L(`${o}.${a}`),
-		how: L(s),
+	if (t.state.value !== "all" || t.results.value.length > 0) return null;
+	let a = r ? "none" : "empty", o = n === "items" ? "items" : "finds", s = n === "figure" ? "figure.noneHow" : w.value.q ? "text.noneHow" : `${o}.${a}How`;
+	return E($, {
+		title: F(`${o}.${a}`),
+		how: F(s),
 		more: i
 	});
 }
-function $({ title: e, how: t, more: r }) {
-	return n("div", {
+function $({ title: e, how: t, more: n }) {
+	return E("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			n("p", { children: n("b", { children: e }) }),
-			n("p", { children: t }),
-			r
+			E("p", { children: E("b", { children: e }) }),
+			E("p", { children: t }),
+			n
 		]
 	});
 }
 function ec({ finds: e }) {
-	let t = re(null);
-	return s(() => {
+	let t = ie(null);
+	return O(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), n("div", {
+	}, []), E("div", {
 		ref: t,
 		class: "more",
-		children: n(g, {
+		children: E(_, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: L("finds.more")
+			children: F("finds.more")
 		})
 	});
 }
@@ -999,7 +999,7 @@ async function rc(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await A("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await d("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -1009,7 +1009,7 @@ async function rc(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await A("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await d("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -1024,7 +1024,7 @@ async function rc(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await A("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await d("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1042,17 +1042,17 @@ function ic(e, t, n) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: ir(n, t.share, e.share)
+			share: or(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
 	return n ? [...r.values()].sort((e, t) => ac(t) - ac(e)) : [...r.values()];
 }
 var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = class {
 	constructor() {
-		E(this, "results", d([])), E(this, "state", d("asks")), E(this, "refusal", d(null)), E(this, "total", d(null)), E(this, "completeFrom", d("")), E(this, "unlisted", d(0)), E(this, "isSlow", d(!1)), E(this, "view", "conversations"), E(this, "asked", ""), E(this, "cursor", null), E(this, "turn", 0);
+		y(this, "results", j([])), y(this, "state", j("asks")), y(this, "refusal", j(null)), y(this, "total", j(null)), y(this, "completeFrom", j("")), y(this, "unlisted", j(0)), y(this, "isSlow", j(!1)), y(this, "view", "conversations"), y(this, "asked", ""), y(this, "cursor", null), y(this, "turn", 0);
 	}
 	async search(e) {
-		let [t, n] = [B(e), oi(e).toString()];
+		let [t, n] = [z(e), si(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1063,20 +1063,20 @@ var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = clas
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: t, cursor: n, view: r } = this, i = new URLSearchParams(this.asked);
+		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let e = await ut(() => rc(r, i, n), (e) => {
-				if (t !== this.turn || e.code === "search_unavailable") throw e;
+			let i = await st(() => rc(n, r, t), (t) => {
+				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
-			if (t !== this.turn) return;
-			this.results.value = ic(n ? this.results.peek() : [], e.results, i.get("metric") ?? ""), n || (this.total.value = e.total ?? null), this.unlisted.value = (n ? this.unlisted.peek() : 0) + (e.erased ?? 0) + (e.hidden ?? 0), this.completeFrom.value = e.complete_from ?? "", this.cursor = e.cursor, this.state.value = e.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (n) {
-			if (!(n instanceof M) || t !== this.turn) return;
-			n.status === 401 && e(n.code), this.refusal.value = n.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			if (e !== this.turn) return;
+			this.results.value = ic(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (t) {
+			if (!(t instanceof D) || e !== this.turn) return;
+			t.status === 401 && it(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
-			t === this.turn && (this.isSlow.value = !1);
+			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
 }, sc = "search-match", cc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, lc = /[\p{L}\p{M}]/u, uc = /\p{N}/u, dc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
@@ -1105,7 +1105,7 @@ function nl(e, t) {
 	return n;
 }
 function rl(e, t) {
-	s(() => {
+	O(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
@@ -1125,67 +1125,67 @@ function rl(e, t) {
 }
 // src/history/sheet/ItemSheet.tsx
 function il({ found: e }) {
-	return n("section", {
+	return E("section", {
 		class: "sheet",
-		"aria-label": L("items.sheet"),
-		children: e ? n(al, { found: e }, e.item.item_id) : n("div", {
+		"aria-label": F("items.sheet"),
+		children: e ? E(al, { found: e }, e.item.item_id) : E("div", {
 			class: "empty",
 			role: "status",
-			children: n("p", { children: L("items.choose") })
+			children: E("p", { children: F("items.choose") })
 		})
 	});
 }
-function al({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets: a } }) {
-	let o = D(!1), s = () => o.value = !1;
-	return rl(".item-text", a.flatMap(dc)), n(u, { children: [
-		n("header", { children: [
-			n(g, {
+function al({ found: { item: e, at: t, contact_id: n, contact_name: i, snippets: a } }) {
+	let o = h(!1), s = () => o.value = !1;
+	return rl(".item-text", a.flatMap(dc)), E(u, { children: [
+		E("header", { children: [
+			E(_, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: L("sheet.back"),
-				onClick: () => j({ item: "" }),
-				children: n(nt, { class: "back-arrow" })
+				iconLabel: F("sheet.back"),
+				onClick: () => k({ item: "" }),
+				children: E(ue, { class: "back-arrow" })
 			}),
-			n("h2", {
+			E("h2", {
 				class: "cut",
 				dir: "auto",
-				children: i || L("finds.customer")
+				children: i || F("finds.customer")
 			}),
-			n("span", {
+			E("span", {
 				class: "soft cut grow",
 				children: [
-					un(e.kind),
-					w(t),
-					v(t)
+					er(e.kind),
+					S(t),
+					r(t)
 				].join(", ")
 			}),
-			n(g, {
+			E(_, {
 				bare: !0,
-				icon: S,
+				icon: x,
 				onClick: () => o.value = !0,
-				children: L("contacts.open")
+				children: F("contacts.open")
 			})
 		] }),
-		n("article", {
+		E("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [n("h3", {
+			children: [E("h3", {
 				dir: "auto",
 				children: e.title
-			}), n("p", {
+			}), E("p", {
 				dir: "auto",
-				children: n(tr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: E(rr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		o.value && n(I, {
+		o.value && E(P, {
 			summary: {
-				contact_id: r,
+				contact_id: n,
 				names: i ? [i] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				s(), j({
+				s(), k({
 					tab: "",
 					item: "",
 					session: e
@@ -1197,27 +1197,27 @@ function al({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets:
 }
 // src/history/sheet/ContactButton.tsx
 function ol({ head: e, name: t }) {
-	let r = D(!1), i = () => r.value = !1;
-	return n(u, { children: [n(g, {
+	let n = h(!1), r = () => n.value = !1;
+	return E(u, { children: [E(_, {
 		bare: !0,
-		icon: S,
-		onClick: () => r.value = !0,
-		children: L("contacts.open")
-	}), r.value && n(I, {
+		icon: x,
+		onClick: () => n.value = !0,
+		children: F("contacts.open")
+	}), n.value && E(P, {
 		summary: {
 			contact_id: e.contact_id,
 			names: [t],
 			identifiers: []
 		},
-		actions: n(nn, {
+		actions: E(an, {
 			session: e.session,
 			name: t,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			i(), j({ session: e }, { step: !0 });
+			r(), k({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: r
 	})] });
 }
 // src/history/sheet/Matches.tsx
@@ -1227,55 +1227,55 @@ var sl = [
 	"notice"
 ];
 function cl(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = ne(async () => t ? A("GET /v1/records/{session}/matches", {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = re(async () => t ? d("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), c = D(0), l = o[c.value];
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = h(0), c = o[s.value];
 	rl([
 		"header h2",
 		".figures dd",
 		...o.map((e) => `[data-seq="${e}"]`)
-	].join(), i), s(() => {
-		c.value = 0;
-	}, [t]), s(() => {
-		let e = document.querySelector(`.sheet [data-seq="${l}"]`);
+	].join(), i), O(() => {
+		s.value = 0;
+	}, [t]), O(() => {
+		let e = document.querySelector(`.sheet [data-seq="${c}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
-	}, [l]);
-	let u = (e) => c.value = (c.value + e + o.length) % o.length, [d = 1e400] = o, f = 2 * e.events.value.filter((e) => e.seq >= d).length;
+	}, [c]);
+	let l = (e) => s.value = (s.value + e + o.length) % o.length, [u = 1e400] = o, f = 2 * e.events.value.filter((e) => e.seq >= u).length;
 	return {
 		count: o.length,
-		index: c.value,
+		index: s.value,
 		rows: f,
-		move: u
+		move: l
 	};
 }
-function ll({ steps: { count: e, index: t, move: r } }) {
-	return e === 0 ? null : n("div", {
+function ll({ steps: { count: e, index: t, move: n } }) {
+	return e === 0 ? null : E("div", {
 		class: "match-steps",
 		children: [
-			n("span", {
+			E("span", {
 				role: "status",
-				children: L("match.position", {
+				children: F("match.position", {
 					index: t + 1,
 					count: e
 				})
 			}),
-			n(g, {
+			E(_, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: ie,
-				iconLabel: L("match.previous"),
+				icon: ae,
+				iconLabel: F("match.previous"),
 				disabled: e < 2,
-				onClick: () => r(-1)
+				onClick: () => n(-1)
 			}),
-			n(g, {
+			E(_, {
 				bare: !0,
 				small: !0,
-				icon: ie,
-				iconLabel: L("match.next"),
+				icon: ae,
+				iconLabel: F("match.next"),
 				disabled: e < 2,
-				onClick: () => r(1)
+				onClick: () => n(1)
 			})
 		]
 	});
@@ -1306,179 +1306,179 @@ function dl(e) {
 }
 // src/history/sheet/Sheet.tsx
 function eu({ session: e }) {
-	let t = D(null), r = D(null), i = D(0);
-	s(() => {
-		let n = e !== "";
-		return r.value = null, t.peek()?.head.session !== e && (t.value = null), n && Promise.all([A("GET /v1/records/{session}", { path: { session: e } }), rr(e)]).then(([e, r]) => {
-			n && (t.value = {
+	let t = h(null), n = h(null), r = h(0);
+	O(() => {
+		let r = e !== "";
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([d("GET /v1/records/{session}", { path: { session: e } }), ar(e)]).then(([e, n]) => {
+			r && (t.value = {
 				head: e,
-				model: r,
+				model: n,
 				at: Date.now()
 			});
 		}, (e) => {
-			let i = !(e instanceof M) || e.retryable;
-			n && (r.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (t.value = null));
+			let i = !(e instanceof D) || e.retryable;
+			r && (n.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (t.value = null));
 		}), () => {
-			n = !1;
+			r = !1;
 		};
-	}, [e, i.value]);
-	let a = () => i.value += 1, { value: o } = t;
-	return n("section", {
+	}, [e, r.value]);
+	let i = () => r.value += 1, { value: a } = t;
+	return E("section", {
 		class: "sheet",
-		"aria-label": L("sheet.title"),
-		children: o ? n(tu, {
-			read: o,
-			onAgain: a
-		}, o.at) : n("div", {
+		"aria-label": F("sheet.title"),
+		children: a ? E(tu, {
+			read: a,
+			onAgain: i
+		}, a.at) : E("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && n(g, {
+				e && E(_, {
 					bare: !0,
 					class: "back",
-					onClick: () => j({ session: "" }),
-					children: L("sheet.back")
+					onClick: () => k({ session: "" }),
+					children: F("sheet.back")
 				}),
-				n("p", { children: L(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				r.value === "silent" && n(g, {
-					onClick: a,
-					children: L("sheet.again")
+				E("p", { children: F(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && E(_, {
+					onClick: i,
+					children: F("sheet.again")
 				})
 			]
 		})
 	});
 }
-function tu({ read: { head: e, model: t, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: l, state: d } = e, f = dl(t.events.value), p = oo(e, f.nick) || L("finds.customer"), m = cl(t, T.value.q ?? ""), h = s ? _(s) : y(l);
-	return n(u, { children: [
-		n("header", { children: [
-			n(g, {
+function tu({ read: { head: e, model: t, at: n }, onAgain: i }) {
+	let { session: a, started: o, queue: c, service: l, state: d } = e, p = dl(t.events.value), m = oo(e, p.nick) || F("finds.customer"), h = cl(t, w.value.q ?? ""), g = c ? M(c) : s(l);
+	return E(u, { children: [
+		E("header", { children: [
+			E(_, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: L("sheet.back"),
-				onClick: () => j({ session: "" }),
-				children: n(nt, { class: "back-arrow" })
+				iconLabel: F("sheet.back"),
+				onClick: () => k({ session: "" }),
+				children: E(ue, { class: "back-arrow" })
 			}),
-			n("h2", {
+			E("h2", {
 				class: "cut",
 				dir: "auto",
-				children: p
+				children: m
 			}),
-			n(on, { channel: e.channel }),
-			n("span", {
+			E(cn, { channel: e.channel }),
+			E("span", {
 				class: "soft cut grow",
 				children: [
-					h,
-					w(o),
-					v(o)
+					g,
+					S(o),
+					r(o)
 				].join(", ")
 			}),
-			lr(t.events.value) && n("span", {
+			lr(t.events.value) && E("span", {
 				class: "chip sample",
-				children: L("sample")
+				children: F("sample")
 			}),
-			c() && x.value && n(ol, {
+			f() && v.value && E(ol, {
 				head: e,
-				name: p
+				name: m
 			}),
-			n(sn, { of: { session: a } }),
-			n(C, {
-				label: L("save.title"),
-				icon: oe,
+			E(ln, { of: { session: a } }),
+			E(b, {
+				label: F("save.title"),
+				icon: se,
 				worded: !0,
-				children: ["json", "xml"].map((e) => n(g, {
+				children: ["json", "xml"].map((e) => E(_, {
 					bare: !0,
 					onClick: () => void as(a, e).catch(i),
-					children: L("save.one", { kind: e.toUpperCase() })
+					children: F("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		n(nu, {
+		E(nu, {
 			head: e,
-			all: f
+			all: p
 		}),
-		d !== "closed" && n("p", {
+		d !== "closed" && E("p", {
 			class: "notice",
-			children: [n("span", {
+			children: [E("span", {
 				class: "grow",
-				children: L("sheet.open", { time: at(r) })
-			}), n(g, {
+				children: F("sheet.open", { time: at(n) })
+			}), E(_, {
 				small: !0,
 				onClick: i,
-				children: L("sheet.reread")
+				children: F("sheet.reread")
 			})]
 		}),
-		n(ll, { steps: m }),
-		n(an, {
+		E(ll, { steps: h }),
+		E(sn, {
 			model: t,
-			pinned: m.rows
+			pinned: h.rows
 		})
 	] });
 }
-function nu({ head: e, all: t }) {
-	let r = (e) => e.map((e) => h(O(e))).join(", "), i = t.coaches.length ? L("sum.coached", {
-		agents: r(t.agents),
-		coaches: r(t.coaches)
-	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
-		["sum.waited", t.waited === null ? "" : N(t.waited)],
-		["sum.talked", t.talked === null ? "" : N(t.talked)],
-		["sum.result", P(e.disposition ?? t.result)],
-		["sum.by", i],
-		["sum.tags", (e.tags ?? []).map(b).join(", ")],
-		["sum.person", a.map(([, e]) => h(e)).join(", ")]
+function nu({ head: t, all: r }) {
+	let i = (t) => t.map((t) => e(m(t))).join(", "), a = r.coaches.length ? F("sum.coached", {
+		agents: i(r.agents),
+		coaches: i(r.coaches)
+	}) : i(r.agents), s = Object.entries(t.contact).filter(([e]) => e !== "name"), c = [
+		["sum.waited", r.waited === null ? "" : A(r.waited)],
+		["sum.talked", r.talked === null ? "" : A(r.talked)],
+		["sum.result", n(t.disposition ?? r.result)],
+		["sum.by", a],
+		["sum.tags", (t.tags ?? []).map(o).join(", ")],
+		["sum.person", s.map(([, t]) => e(t)).join(", ")]
 	];
-	return o.every(([, e]) => !e) ? null : n("dl", {
+	return c.every(([, e]) => !e) ? null : E("dl", {
 		class: "figures",
-		children: o.filter(([, e]) => e).map(([e, t]) => n("div", { children: [n("dt", { children: L(e) }), n("dd", {
+		children: c.filter(([, e]) => e).map(([e, t]) => E("div", { children: [E("dt", { children: F(e) }), E("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
 function ru({ who: e }) {
-	let t = te(() => new le(e, {
-		store: new de("sessionStorage", "holdfast.history."),
+	let n = t(() => new de(e, {
+		store: new en("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void f()
-	}), []), r = te(() => new oc(), []);
-	s(() => (t.start(), () => t.stop()), []), p(() => {
-		K(T.value) || r.search(T.value);
-	}), s(() => {
-		F.peek() && T.peek().q && r.reload();
-	}, [F.value]);
-	let i = B(T.value) === "items", a = i ? "" : T.value.session ?? "", o = r.results.value.find(({ id: e }) => e === T.value.item), c = o && "found" in o ? o.found : void 0;
-	return n(ue, {
+		onConnect: () => void ne()
+	}), []), r = t(() => new oc(), []);
+	O(() => (n.start(), () => n.stop()), []), te(() => {
+		G(w.value) || r.search(w.value);
+	}), O(() => {
+		N.peek() && w.peek().q && r.reload();
+	}, [N.value]);
+	let i = z(w.value) === "items", a = i ? "" : w.value.session ?? "", o = r.results.value.find(({ id: e }) => e === w.value.item), s = o && "found" in o ? o.found : void 0;
+	return E(tt, {
 		page: "history",
-		socket: t,
-		status: n("span", { children: iu() }),
-		children: n("main", {
-			class: `past ${a || c ? "reads" : ""}`,
+		socket: n,
+		status: E("span", { children: iu() }),
+		children: E("main", {
+			class: `past ${a || s ? "reads" : ""}`,
 			children: [
-				n("h1", {
+				E("h1", {
 					class: "unseen",
-					children: L("title")
+					children: F("title")
 				}),
-				n(cs, { finds: r }),
-				i ? n(il, { found: c }) : n(eu, { session: a })
+				E(cs, { finds: r }),
+				i ? E(il, { found: s }) : E(eu, { session: a })
 			]
 		})
 	});
 }
 function iu() {
-	let e = new Intl.DateTimeFormat(k.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = dr(T.value);
-	return i && i !== n ? L("status.zones", {
+	let e = new Intl.DateTimeFormat(T.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ei(w.value);
+	return i && i !== n ? F("status.zones", {
 		list: i,
 		zone: r
-	}) : L("status.zone", { zone: r });
+	}) : F("status.zone", { zone: r });
 }
 // src/history/main.tsx
 var au = document.getElementById("page");
-await t(navigator.languages, et), au && lt(n(
+await p(navigator.languages, dt), au && oe(E(
 	// src/history/History.tsx
 	function() {
-		let e = ae.value;
-		return e ? n(ru, { who: e }, e.agent) : n(st, {});
+		let e = ce.value;
+		return e ? E(ru, { who: e }, e.agent) : E(lt, {});
 	},
 	{}
 ), au);

@@ -1,9 +1,9 @@
-import { At as e, Dn as t, En as n, F as r, Fn as i, Gn as a, In as o, Kn as s, Ln as c, On as l, P as u, Vn as d, Xt as f, Z as p, b as m, cn as h, in as g, jn as _, kn as v, nn as y, qt as b, rn as x, tn as S } from "./shared.js";
+import { An as e, F as t, Jn as n, Jt as r, Ln as i, Nn as a, On as o, P as s, Rn as c, Un as l, Z as u, Zt as d, an as f, b as p, in as m, jn as h, jt as g, kn as _, ln as v, nn as y, qn as b, rn as x, zn as S } from "./shared.js";
 import { n as C, r as w, t as T } from "./Sheet.js";
 import { t as E } from "./saveFile.js";
 // src/admin/parts/csv.ts
 function D(e, t) {
-	let n = new Intl.NumberFormat(v.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
+	let n = new Intl.NumberFormat(h.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
 		let t = e.replace(/^[=+@-]/, "'$&");
 		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
 	};
@@ -126,7 +126,7 @@ var O = (e) => D("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, A = t(k, { de: () => n(() => import("./import-de.js"), [], import.meta.url) }), j = (e) => e in k;
+}, A = _(k, { de: () => o(() => import("./import-de.js"), [], import.meta.url) }), j = (e) => e in k;
 function M(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
 	return j(n) ? A(n, { name: e.slice(t) }) : e;
@@ -157,60 +157,60 @@ var N = [
 	"single_sign_on",
 	"reset"
 ];
-function F({ job: t, preview: n }) {
-	let i = t.choices.value, a = P.filter((e) => e !== "single_sign_on" || n.single_sign_on), o = n.separator === "	" ? A("format.tab") : `"${n.separator}"`;
-	return e("section", {
+function F({ job: n, preview: r }) {
+	let i = n.choices.value, a = P.filter((e) => e !== "single_sign_on" || r.single_sign_on), o = r.separator === "	" ? A("format.tab") : `"${r.separator}"`;
+	return g("section", {
 		"aria-labelledby": "import-format",
 		children: [
-			e("h2", {
+			g("h2", {
 				id: "import-format",
 				children: A("format")
 			}),
-			e("p", {
+			g("p", {
 				class: "soft",
 				children: A("format.found", {
-					row: n.header_row,
+					row: r.header_row,
 					separator: o
 				})
 			}),
-			e("div", {
+			g("div", {
 				class: "admin-toolbar",
 				children: [
-					e(r, {
+					g(t, {
 						label: A("encoding"),
 						choices: N.map(([e, t]) => ({
 							value: e,
 							label: t
 						})),
-						value: t.isReading.value ? i.encoding ?? n.encoding : n.encoding,
-						onChange: (e) => t.choose({ encoding: e.currentTarget.value })
+						value: n.isReading.value ? i.encoding ?? r.encoding : r.encoding,
+						onChange: (e) => n.choose({ encoding: e.currentTarget.value })
 					}),
-					t.kind !== "responses" && n.units.length > 1 && e(r, {
+					n.kind !== "responses" && r.units.length > 1 && g(t, {
 						label: A("unit"),
-						choices: n.units.map((e) => ({
+						choices: r.units.map((e) => ({
 							value: e,
 							label: e
 						})),
-						value: i.unit ?? n.unit,
-						onChange: (e) => t.choose({ unit: e.currentTarget.value })
+						value: i.unit ?? r.unit,
+						onChange: (e) => n.choose({ unit: e.currentTarget.value })
 					}),
-					t.kind === "agents" && e(r, {
+					n.kind === "agents" && g(t, {
 						label: A("passwords"),
 						choices: a.map((e) => ({
 							value: e,
 							label: A(`passwords.${e}`)
 						})),
 						value: i.passwords,
-						onChange: (e) => t.choose({ passwords: e.currentTarget.value })
+						onChange: (e) => n.choose({ passwords: e.currentTarget.value })
 					})
 				]
 			}),
-			n.samples.length > 0 && e(C, {
-				kind: n.encoding_guessed ? "warning" : "info",
-				children: [n.encoding_guessed && e("p", { children: A("encoding.guessed") }), e("p", { children: [
+			r.samples.length > 0 && g(C, {
+				kind: r.encoding_guessed ? "warning" : "info",
+				children: [r.encoding_guessed && g("p", { children: A("encoding.guessed") }), g("p", { children: [
 					A("encoding.samples"),
 					" ",
-					e("b", { children: n.samples.map(l).join(" · ") })
+					g("b", { children: r.samples.map(e).join(" · ") })
 				] })]
 			})
 		]
@@ -226,47 +226,47 @@ function I({ header: e, field: t }, n) {
 }
 function L({ job: t, preview: n }) {
 	let { columns: r } = t.choices.value, i = n.columns.filter(({ field: e }) => !e).length;
-	return e("section", {
+	return g("section", {
 		"aria-labelledby": "import-columns",
 		children: [
-			e("h2", {
+			g("h2", {
 				id: "import-columns",
 				children: A("columns")
 			}),
-			i > 0 && e(C, {
+			i > 0 && g(C, {
 				kind: "warning",
 				children: A("columns.ignored", { count: i })
 			}),
-			e("table", {
+			g("table", {
 				class: "admin-table import-columns",
-				children: [e("thead", { children: e("tr", { children: [
-					e("th", {
+				children: [g("thead", { children: g("tr", { children: [
+					g("th", {
 						scope: "col",
 						children: A("column")
 					}),
-					e("th", {
+					g("th", {
 						scope: "col",
 						children: A("column.header")
 					}),
-					e("th", {
+					g("th", {
 						scope: "col",
 						children: A("column.sample")
 					}),
-					e("th", {
+					g("th", {
 						scope: "col",
 						children: A("column.field")
 					})
-				] }) }), e("tbody", { children: n.columns.map((i) => e("tr", { children: [
-					e("th", {
+				] }) }), g("tbody", { children: n.columns.map((i) => g("tr", { children: [
+					g("th", {
 						scope: "row",
 						children: i.letter
 					}),
-					e("td", { children: l(i.header) }),
-					e("td", {
+					g("td", { children: e(i.header) }),
+					g("td", {
 						class: "soft",
-						children: l(i.sample)
+						children: e(i.sample)
 					}),
-					e("td", { children: e("select", {
+					g("td", { children: g("select", {
 						class: "field",
 						"aria-label": A("column.fieldOf", { letter: i.letter }),
 						value: r[i.letter] ?? i.field ?? "",
@@ -274,13 +274,13 @@ function L({ job: t, preview: n }) {
 							...r,
 							[i.letter]: e.currentTarget.value
 						} }),
-						children: [e("option", {
+						children: [g("option", {
 							value: "",
 							children: A("column.ignore")
-						}), I(i, n.fields).map((t) => e("option", {
-							value: t,
-							children: M(t)
-						}, t))]
+						}), I(i, n.fields).map((e) => g("option", {
+							value: e,
+							children: M(e)
+						}, e))]
 					}) })
 				] }, i.letter)) })]
 			})
@@ -294,10 +294,10 @@ var R = [
 	"responses"
 ], z = 10 << 20, B = 500, V = 3e5, H = class {
 	constructor(e) {
-		g(this, "kind", void 0), g(this, "choices", c({
+		f(this, "kind", void 0), f(this, "choices", S({
 			passwords: "temporary",
 			columns: {}
-		})), g(this, "preview", c(null)), g(this, "isReading", c(!1)), g(this, "skipsInvalid", c(!1)), g(this, "error", c("")), g(this, "progress", c(null)), g(this, "isRetrying", c(!1)), g(this, "result", c(null)), g(this, "hasSavedPasswords", c(!1)), g(this, "rows", i(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? [])), g(this, "isBlocked", i(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value)), g(this, "isUnfinished", i(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value)), g(this, "file", null), g(this, "generation", 0), g(this, "key", h()), this.kind = e;
+		})), f(this, "preview", S(null)), f(this, "isReading", S(!1)), f(this, "skipsInvalid", S(!1)), f(this, "error", S("")), f(this, "progress", S(null)), f(this, "isRetrying", S(!1)), f(this, "result", S(null)), f(this, "hasSavedPasswords", S(!1)), f(this, "rows", i(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? [])), f(this, "isBlocked", i(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value)), f(this, "isUnfinished", i(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value)), f(this, "file", null), f(this, "generation", 0), f(this, "key", v()), this.kind = e;
 	}
 	async open(e) {
 		this.generation += 1, this.preview.value = null, this.isReading.value = !1, this.choices.value = {
@@ -324,13 +324,13 @@ var R = [
 		};
 		this.isReading.value = !0, this.error.value = "";
 		let s = {
-			token: f.peek()?.token ?? "",
+			token: d.peek()?.token ?? "",
 			path: { kind: t },
 			query: o,
 			file: n,
 			timeoutMs: V
-		}, c = await y("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = U(t)), null));
-		e === this.generation && (this.preview.value = c, this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = h());
+		}, c = await x("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = U(t)), null));
+		e === this.generation && (this.preview.value = c, this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = v());
 	}
 	async apply() {
 		let e = this.preview.peek();
@@ -339,7 +339,7 @@ var R = [
 			try {
 				this.result.value = await this.send(e.version);
 			} catch (e) {
-				let t = e instanceof S && e.code === "version_conflict";
+				let t = e instanceof y && e.code === "version_conflict";
 				t && await this.read(), this.error.value = t ? A("outdated") : U(e);
 			} finally {
 				this.progress.value = null, this.isRetrying.value = !1;
@@ -350,34 +350,34 @@ var R = [
 		let t = this.rows.peek().map(({ row: e, values: t }) => ({
 			row: e,
 			values: t
-		})), n = this.kind === "contacts" ? B : t.length, r = {
+		})), n = this.kind === "contacts" ? B : t.length, i = {
 			imported: 0,
 			rejected: [],
 			passwords: []
 		};
-		for (let i = 0; i < t.length; i += n) {
-			this.progress.value = i;
-			let a = {
+		for (let a = 0; a < t.length; a += n) {
+			this.progress.value = a;
+			let o = {
 				path: { kind: this.kind },
 				header: {
 					"If-Match": String(e),
-					"Idempotency-Key": `${this.key}-${i}`
+					"Idempotency-Key": `${this.key}-${a}`
 				},
 				body: {
-					rows: t.slice(i, i + n),
+					rows: t.slice(a, a + n),
 					passwords: this.choices.peek().passwords
 				},
 				timeoutMs: V
-			}, o = await x(() => b("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
-			this.isRetrying.value = !1, r = {
-				...o,
-				imported: r.imported + o.imported,
-				rejected: [...r.rejected, ...o.rejected]
+			}, s = await m(() => r("POST /v1/admin/import/{kind}/apply", o), () => this.isRetrying.value = !0);
+			this.isRetrying.value = !1, i = {
+				...s,
+				imported: i.imported + s.imported,
+				rejected: [...i.rejected, ...s.rejected]
 			};
 		}
-		return r;
+		return i;
 	}
-}, U = (e) => e instanceof S && !e.retryable && e.status !== 401 ? e.message : m(e), W = 50;
+}, U = (e) => e instanceof y && !e.retryable && e.status !== 401 ? e.message : p(e), W = 50;
 function G({ column: e, field: t, cause: n, value: r, message: i }) {
 	let a = t ? M(t) : "";
 	return `${e ? A(a ? "problem.column" : "problem.letter", {
@@ -388,73 +388,73 @@ function G({ column: e, field: t, cause: n, value: r, message: i }) {
 		message: i
 	})}`.trim();
 }
-function K({ rows: t, order: n, label: r }) {
-	let i = _(0), a = Math.min(i.value, Math.max(0, Math.ceil(t.length / W) - 1)) * W, o = t.slice(a, a + W), c = [...new Set([...n, ...o.flatMap(({ values: e }) => Object.keys(e))])], l = (e) => i.value = Math.max(0, a / W + e);
-	return t.length === 0 ? e("p", {
+function K({ rows: e, order: t, label: r }) {
+	let i = a(0), o = Math.min(i.value, Math.max(0, Math.ceil(e.length / W) - 1)) * W, c = e.slice(o, o + W), l = [...new Set([...t, ...c.flatMap(({ values: e }) => Object.keys(e))])], u = (e) => i.value = Math.max(0, o / W + e);
+	return e.length === 0 ? g("p", {
 		class: "soft",
 		children: A("preview.empty")
-	}) : e(s, { children: [e("section", {
+	}) : g(n, { children: [g("section", {
 		class: "import-rows",
 		tabIndex: 0,
 		"aria-label": r,
-		children: e("table", {
+		children: g("table", {
 			class: "admin-table",
-			children: [e("thead", { children: e("tr", { children: [
-				e("th", {
+			children: [g("thead", { children: g("tr", { children: [
+				g("th", {
 					scope: "col",
 					children: A("row")
 				}),
-				e("th", {
+				g("th", {
 					scope: "col",
 					children: A("status")
 				}),
-				c.map((t) => e("th", {
+				l.map((e) => g("th", {
 					scope: "col",
-					children: M(t)
-				}, t))
-			] }) }), e("tbody", { children: o.map(({ row: t, status: n, values: r, changed: i, problems: a }) => e("tr", {
-				class: n,
+					children: M(e)
+				}, e))
+			] }) }), g("tbody", { children: c.map(({ row: e, status: t, values: n, changed: r, problems: i }) => g("tr", {
+				class: t,
 				children: [
-					e("th", {
+					g("th", {
 						scope: "row",
-						children: t
+						children: e
 					}),
-					e("td", {
+					g("td", {
 						class: "import-status",
 						children: [
-							e("b", { children: A(`status.${n}`) }),
-							n === "changed" && e("p", {
+							g("b", { children: A(`status.${t}`) }),
+							t === "changed" && g("p", {
 								class: "soft",
-								children: A("changes", { fields: i.map(M).join(", ") })
+								children: A("changes", { fields: r.map(M).join(", ") })
 							}),
-							a.map((t) => e("p", { children: G(t) }, G(t)))
+							i.map((e) => g("p", { children: G(e) }, G(e)))
 						]
 					}),
-					c.map((t) => e("td", { children: e("bdi", { children: r[t] }) }, t))
+					l.map((e) => g("td", { children: g("bdi", { children: n[e] }) }, e))
 				]
-			}, t)) })]
+			}, e)) })]
 		})
-	}), t.length > W && e("div", {
+	}), e.length > W && g("div", {
 		class: "import-pages",
 		children: [
-			e(u, {
+			g(s, {
 				small: !0,
-				"aria-disabled": a === 0,
-				onClick: () => l(-1),
+				"aria-disabled": o === 0,
+				onClick: () => u(-1),
 				children: A("pages.previous")
 			}),
-			e("span", {
+			g("span", {
 				role: "status",
 				children: A("pages.position", {
-					from: a + 1,
-					to: a + o.length,
-					count: t.length
+					from: o + 1,
+					to: o + c.length,
+					count: e.length
 				})
 			}),
-			e(u, {
+			g(s, {
 				small: !0,
-				"aria-disabled": a + W >= t.length,
-				onClick: () => l(1),
+				"aria-disabled": o + W >= e.length,
+				onClick: () => u(1),
 				children: A("pages.next")
 			})
 		]
@@ -490,189 +490,189 @@ var q = {
 	"changed",
 	"unchanged",
 	"invalid"
-], Y = c(new H("agents")), X = f.peek()?.agent;
-o(() => {
-	let e = f.value?.agent ?? X;
+], Y = S(new H("agents")), X = d.peek()?.agent;
+c(() => {
+	let e = d.value?.agent ?? X;
 	e !== X && (Y.value = new H("agents")), X = e;
 }), addEventListener("beforeunload", (e) => Y.peek().isUnfinished.peek() && e.preventDefault());
 function Z() {
-	let t = Y.value, [n, r] = [t.preview.value, t.result.value];
-	return e(T, {
+	let e = Y.value, [t, r] = [e.preview.value, e.result.value];
+	return g(T, {
 		title: w("page.import"),
 		class: "import",
-		children: r ? e(te, {
-			job: t,
+		children: r ? g(te, {
+			job: e,
 			result: r
-		}) : e(s, { children: [
-			e("fieldset", {
-				disabled: t.progress.value !== null,
+		}) : g(n, { children: [
+			g("fieldset", {
+				disabled: e.progress.value !== null,
 				children: [
-					e(Q, { job: t }),
-					n && e(F, {
-						job: t,
-						preview: n
+					g(Q, { job: e }),
+					t && g(F, {
+						job: e,
+						preview: t
 					}),
-					n && e(L, {
-						job: t,
-						preview: n
+					t && g(L, {
+						job: e,
+						preview: t
 					})
 				]
 			}),
-			n && e($, {
-				job: t,
-				preview: n
+			t && g($, {
+				job: e,
+				preview: t
 			}),
-			t.error.value && e(C, {
+			e.error.value && g(C, {
 				kind: "error",
-				children: t.error.value
+				children: e.error.value
 			}),
-			n && n.errors.length === 0 && e(ee, {
-				job: t,
-				invalid: n.counts.invalid
+			t && t.errors.length === 0 && g(ee, {
+				job: e,
+				invalid: t.counts.invalid
 			})
 		] })
 	});
 }
-function Q({ job: t }) {
-	let n = q[t.kind], i = t.preview.value?.counts;
-	return e("section", { children: [
-		e("p", { children: A("intro") }),
-		e("div", {
+function Q({ job: e }) {
+	let n = q[e.kind], r = e.preview.value?.counts;
+	return g("section", { children: [
+		g("p", { children: A("intro") }),
+		g("div", {
 			class: "admin-toolbar",
 			children: [
-				e(r, {
+				g(t, {
 					label: A("kind"),
 					choices: R.map((e) => ({
 						value: e,
 						label: A(`kind.${e}`)
 					})),
-					value: t.kind,
+					value: e.kind,
 					onChange: (e) => Y.value = new H(e.currentTarget.value)
 				}),
-				e(r, {
+				g(t, {
 					type: "file",
 					label: A("file"),
 					hint: A("file.hint"),
 					onClick: (e) => e.currentTarget.value = "",
-					onChange: ({ currentTarget: { files: e } }) => e?.[0] && t.open(e[0])
-				}, t.kind),
-				e(u, {
-					icon: p,
-					onClick: () => D(`${t.kind}.csv`, [Object.keys(n).map(M), Object.values(n)]),
+					onChange: ({ currentTarget: { files: t } }) => t?.[0] && e.open(t[0])
+				}, e.kind),
+				g(s, {
+					icon: u,
+					onClick: () => D(`${e.kind}.csv`, [Object.keys(n).map(M), Object.values(n)]),
 					children: A("template")
 				})
 			]
 		}),
-		e("p", {
+		g("p", {
 			role: "status",
 			class: "import-counts",
-			children: t.isReading.value ? A("reading") : i && A("counts", i)
+			children: e.isReading.value ? A("reading") : r && A("counts", r)
 		})
 	] });
 }
-function $({ job: t, preview: n }) {
-	let i = _(null), a = i.value ?? (n.counts.invalid > 0 ? "invalid" : "");
-	return e("section", {
+function $({ job: e, preview: n }) {
+	let r = a(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
+	return g("section", {
 		"aria-labelledby": "import-preview",
-		"aria-busy": t.isReading.value,
+		"aria-busy": e.isReading.value,
 		children: [
-			e("h2", {
+			g("h2", {
 				id: "import-preview",
 				children: A("preview")
 			}),
-			n.errors.map((t) => e(C, {
+			n.errors.map((e) => g(C, {
 				kind: "error",
-				children: t
-			}, t)),
-			n.warnings.map((t) => e(C, {
+				children: e
+			}, e)),
+			n.warnings.map((e) => g(C, {
 				kind: "warning",
-				children: t
-			}, t)),
-			e("div", {
+				children: e
+			}, e)),
+			g("div", {
 				class: "admin-toolbar",
-				children: e(r, {
+				children: g(t, {
 					label: A("show"),
 					emptyLabel: `${A("show.all")} (${n.rows.length})`,
 					choices: J.map((e) => ({
 						value: e,
 						label: `${A(`status.${e}`)} (${n.counts[e]})`
 					})),
-					value: a,
-					onChange: (e) => i.value = e.currentTarget.value
+					value: i,
+					onChange: (e) => r.value = e.currentTarget.value
 				})
 			}),
-			e(K, {
-				label: A(`kind.${t.kind}`),
-				rows: a ? n.rows.filter(({ status: e }) => e === a) : n.rows,
+			g(K, {
+				label: A(`kind.${e.kind}`),
+				rows: i ? n.rows.filter(({ status: e }) => e === i) : n.rows,
 				order: n.columns.flatMap(({ field: e }) => e ?? [])
-			}, a)
+			}, i)
 		]
 	});
 }
-function ee({ job: t, invalid: n }) {
-	let [r, i] = [t.progress.value, t.rows.value.length];
-	return r === null ? e("section", { children: [n > 0 && e("label", {
+function ee({ job: e, invalid: t }) {
+	let [n, r] = [e.progress.value, e.rows.value.length];
+	return n === null ? g("section", { children: [t > 0 && g("label", {
 		class: "import-skip",
-		children: [e("input", {
+		children: [g("input", {
 			type: "checkbox",
-			checked: t.skipsInvalid.value,
-			onChange: (e) => t.skipsInvalid.value = e.currentTarget.checked
-		}), A("skip", { count: n })]
-	}), e("div", {
+			checked: e.skipsInvalid.value,
+			onChange: (t) => e.skipsInvalid.value = t.currentTarget.checked
+		}), A("skip", { count: t })]
+	}), g("div", {
 		class: "import-pages",
-		children: [e(u, {
+		children: [g(s, {
 			primary: !0,
-			disabled: i === 0 || t.isBlocked.value || t.isReading.value,
-			onClick: () => t.apply(),
-			children: A("apply", { count: i })
-		}), t.isBlocked.value && e("span", {
+			disabled: r === 0 || e.isBlocked.value || e.isReading.value,
+			onClick: () => e.apply(),
+			children: A("apply", { count: r })
+		}), e.isBlocked.value && g("span", {
 			class: "soft",
 			children: A("skip.needed")
 		})]
-	})] }) : e("section", { children: [e("progress", {
+	})] }) : g("section", { children: [g("progress", {
 		"aria-labelledby": "import-progress",
-		max: i,
-		...t.kind === "contacts" ? { value: r } : {}
-	}), e("p", {
+		max: r,
+		...e.kind === "contacts" ? { value: n } : {}
+	}), g("p", {
 		id: "import-progress",
 		role: "status",
-		children: t.isRetrying.value ? A("progress.retrying") : A("progress", {
-			done: r,
-			count: i
+		children: e.isRetrying.value ? A("progress.retrying") : A("progress", {
+			done: n,
+			count: r
 		})
 	})] });
 }
-function te({ job: t, result: n }) {
-	let { imported: r, version: i, passwords: o, rejected: s } = n, c = d(null);
-	return a(() => c.current?.focus(), []), e("section", { children: [
-		e("h2", {
-			ref: c,
+function te({ job: e, result: t }) {
+	let { imported: n, version: r, passwords: i, rejected: a } = t, o = l(null);
+	return b(() => o.current?.focus(), []), g("section", { children: [
+		g("h2", {
+			ref: o,
 			tabIndex: -1,
-			children: A("done", { count: r })
+			children: A("done", { count: n })
 		}),
-		i !== void 0 && e("p", { children: A("done.version", { version: String(i) }) }),
-		o.length > 0 && e(C, {
+		r !== void 0 && g("p", { children: A("done.version", { version: String(r) }) }),
+		i.length > 0 && g(C, {
 			kind: "warning",
-			children: A("done.passwords", { count: o.length })
+			children: A("done.passwords", { count: i.length })
 		}),
-		s.length > 0 && e("h3", { children: A("done.rejected") }),
-		s.length > 0 && e(K, {
-			rows: s,
+		a.length > 0 && g("h3", { children: A("done.rejected") }),
+		a.length > 0 && g(K, {
+			rows: a,
 			order: [],
 			label: A("done.rejected")
 		}),
-		e("div", {
+		g("div", {
 			class: "admin-toolbar",
-			children: [o.length > 0 && e(u, {
+			children: [i.length > 0 && g(s, {
 				primary: !0,
-				icon: p,
+				icon: u,
 				onClick: () => {
-					O(o), t.hasSavedPasswords.value = !0;
+					O(i), e.hasSavedPasswords.value = !0;
 				},
 				children: A("done.download")
-			}), e(u, {
-				disabled: t.isUnfinished.value,
-				onClick: () => Y.value = new H(t.kind),
+			}), g(s, {
+				disabled: e.isUnfinished.value,
+				onClick: () => Y.value = new H(e.kind),
 				children: A("again")
 			})]
 		})

@@ -1,9 +1,9 @@
-import { At as e, C as t, Dn as n, En as r, F as i, Gn as a, Kn as o, On as s, P as c, Rn as l, S as u, T as d, Vn as f, Xt as p, Z as m, cn as h, i as g, jn as _, kn as ee, l as v, qt as y, r as b, sn as te, tn as x, w as S, x as C } from "./shared.js";
-import { n as w, r as T, t as E } from "./Sheet.js";
-import { n as D, t as O } from "./labels.js";
-import { t as k } from "./saveFile.js";
+import { An as e, Bn as t, C as n, F as r, Jn as i, Jt as a, Nn as o, On as s, P as c, S as l, T as u, Un as d, Z as f, Zt as p, cn as m, i as h, jn as g, jt as _, kn as ee, l as v, ln as y, nn as b, qn as x, r as S, w as C, x as w } from "./shared.js";
+import { n as T, r as E, t as D } from "./Sheet.js";
+import { n as O, t as k } from "./labels.js";
+import { t as A } from "./saveFile.js";
 // src/admin/privacy/i18n.ts
-var A = n({
+var j = ee({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -116,20 +116,20 @@ var A = n({
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
 	"error.level": "This requires storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => r(() => import("./privacy-de.js"), [], import.meta.url) }), j = 1e3, M = {
+}, { de: () => s(() => import("./privacy-de.js"), [], import.meta.url) }), M = 1e3, te = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
 	level_too_low: "error.level"
 };
 function N(e) {
-	let n = e.code && M[e.code];
-	return n ? A(n) : t(e);
+	let t = e.code && te[e.code];
+	return t ? j(t) : n(e);
 }
-var P = (...e) => ({ "Idempotency-Key": l(h, e) });
+var P = (...e) => ({ "Idempotency-Key": t(y, e) });
 function F(e, t) {
-	a(() => {
-		let n = t ? setTimeout(() => void e.load(), j) : void 0;
+	x(() => {
+		let n = t ? setTimeout(() => void e.load(), M) : void 0;
 		return () => clearTimeout(n);
 	}, [
 		e,
@@ -138,117 +138,117 @@ function F(e, t) {
 	]);
 }
 // src/admin/privacy/parts.tsx
-var I = (e) => new Intl.DateTimeFormat(ee.value, {
+var I = (e) => new Intl.DateTimeFormat(g.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), L = ({ problem: t }) => t && e(w, {
+}).format(new Date(e)), L = ({ problem: e }) => e && _(T, {
 	kind: "error",
-	children: N(t.details)
+	children: N(e.details)
 });
-function R({ label: t, columns: n, children: r }) {
-	return e("section", {
+function R({ label: e, columns: t, children: n }) {
+	return _("section", {
 		class: "privacy-table",
 		tabIndex: 0,
 		role: "group",
-		"aria-label": t,
-		children: e("table", {
+		"aria-label": e,
+		children: _("table", {
 			class: "admin-table",
-			children: [e("thead", { children: e("tr", { children: n.map((t) => e("th", {
+			children: [_("thead", { children: _("tr", { children: t.map((e) => _("th", {
 				scope: "col",
-				children: t
-			}, t)) }) }), e("tbody", { children: r })]
+				children: e
+			}, e)) }) }), _("tbody", { children: n })]
 		})
 	});
 }
-var z = ({ session: t, children: n }) => e("a", {
-	href: `${v("history")}?session=${t}`,
-	children: n
+var z = ({ session: e, children: t }) => _("a", {
+	href: `${v("history")}?session=${e}`,
+	children: t
 });
-function B({ of: { session: t, contact_id: n, service: r } }) {
-	let i = e("code", { children: t ?? n ?? r });
-	return e(o, { children: [
-		A(t ? "kind.session" : n ? "kind.contact" : "kind.service"),
+function B({ of: { session: e, contact_id: t, service: n } }) {
+	let r = _("code", { children: e ?? t ?? n });
+	return _(i, { children: [
+		j(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
 		" ",
-		t ? e(z, {
-			session: t,
-			children: i
-		}) : i
+		e ? _(z, {
+			session: e,
+			children: r
+		}) : r
 	] });
 }
-var V = ({ value: t, onInput: n }) => e(i, {
-	label: A("reference"),
-	hint: A("reference.hint"),
+var V = ({ value: e, onInput: t }) => _(r, {
+	label: j("reference"),
+	hint: j("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
-	value: t,
-	onInput: ({ currentTarget: e }) => n(e.value)
+	value: e,
+	onInput: ({ currentTarget: e }) => t(e.value)
 }), H = 6e4;
 function U(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
 		timeoutMs: H
-	}, n = u(() => y("POST /v1/admin/erasures", t), ""), r = _(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
+	}, n = l(() => a("POST /v1/admin/erasures", t), ""), r = o(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], s = i.filter((e) => r.value.has(e));
 	return {
 		resource: n,
 		excluded: r,
-		exclude: a,
+		exclude: s,
 		toggle: (e) => {
 			let t = new Set(r.value);
 			t.delete(e) || t.add(e), r.value = t;
 		},
-		count: i.length - a.length
+		count: i.length - s.length
 	};
 }
 var ne = ({ verified: e, open: t, held: n }) => [
-	A(e ? "preview.verified" : "preview.unverified"),
-	t && A("preview.open"),
-	n && A("preview.held")
+	j(e ? "preview.verified" : "preview.unverified"),
+	t && j("preview.open"),
+	n && j("preview.held")
 ].filter(Boolean).join(", ");
-function W({ preview: { resource: t, excluded: n, toggle: r } }) {
-	let { value: i } = t.data;
-	if (t.problem.value) return e(L, { problem: t.problem.value });
-	if (!i) return e("p", {
+function W({ preview: { resource: e, excluded: t, toggle: n } }) {
+	let { value: r } = e.data;
+	if (e.problem.value) return _(L, { problem: e.problem.value });
+	if (!r) return _("p", {
 		class: "soft",
-		children: A("loading")
+		children: j("loading")
 	});
 	let a = [
-		A("preview.include"),
-		A("preview.started"),
-		A("kind.service"),
-		A("preview.unit"),
-		A("status")
+		j("preview.include"),
+		j("preview.started"),
+		j("kind.service"),
+		j("preview.unit"),
+		j("status")
 	];
-	return e(o, { children: [
-		i.contacts.length > 1 && e("p", { children: A("preview.merged", { count: i.contacts.length }) }),
-		e("p", {
+	return _(i, { children: [
+		r.contacts.length > 1 && _("p", { children: j("preview.merged", { count: r.contacts.length }) }),
+		_("p", {
 			class: "soft",
-			children: A(i.conversations.length ? "preview.hint" : "preview.none")
+			children: j(r.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		i.conversations.length > 0 && e(R, {
-			label: A("preview.title"),
+		r.conversations.length > 0 && _(R, {
+			label: j("preview.title"),
 			columns: a,
-			children: i.conversations.map((t) => {
-				let { session: i, started: a, service: o, unit: s } = t;
-				return e("tr", {
-					"data-session": i,
+			children: r.conversations.map((e) => {
+				let { session: r, started: i, service: a, unit: o } = e;
+				return _("tr", {
+					"data-session": r,
 					children: [
-						e("td", { children: e("input", {
+						_("td", { children: _("input", {
 							type: "checkbox",
-							"aria-label": A("preview.includeOne", { time: I(a) }),
-							checked: !n.value.has(i),
-							onChange: () => r(i)
+							"aria-label": j("preview.includeOne", { time: I(i) }),
+							checked: !t.value.has(r),
+							onChange: () => n(r)
 						}) }),
-						e("td", { children: e(z, {
-							session: i,
-							children: I(a)
+						_("td", { children: _(z, {
+							session: r,
+							children: I(i)
 						}) }),
-						e("td", { children: o }),
-						e("td", { children: s }),
-						e("td", { children: ne(t) })
+						_("td", { children: a }),
+						_("td", { children: o }),
+						_("td", { children: ne(e) })
 					]
-				}, i);
+				}, r);
 			})
 		})
 	] });
@@ -256,105 +256,105 @@ function W({ preview: { resource: t, excluded: n, toggle: r } }) {
 // src/admin/privacy/Subject.tsx
 var G = ["contact", "session"], K = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 function q(e) {
-	let { contact: t, session: n, service: r } = g.value;
+	let { contact: t, session: n, service: r } = h.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var J = (e = {}) => b({
+var J = (e = {}) => S({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), Y = async (e) => e ? (await y("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function X({ kinds: t }) {
-	let n = q(t), r = f(null), i = f(!0);
-	return a(() => {
-		i.current || r.current?.querySelector("input.field, button")?.focus(), i.current = !1;
-	}, [n === null]), e("div", {
-		ref: r,
-		children: n ? e(re, { subject: n }) : e(ie, { kinds: t })
+}, { step: !0 }), Y = async (e) => e ? (await a("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function X({ kinds: e }) {
+	let t = q(e), n = d(null), r = d(!0);
+	return x(() => {
+		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
+	}, [t === null]), _("div", {
+		ref: n,
+		children: t ? _(re, { subject: t }) : _(ie, { kinds: e })
 	});
 }
-function re({ subject: t }) {
-	let n = "contact_id" in t ? t.contact_id : "", r = u(() => Y(n), n).data.value?.[0];
-	return e("div", {
+function re({ subject: e }) {
+	let t = "contact_id" in e ? e.contact_id : "", n = l(() => Y(t), t).data.value?.[0];
+	return _("div", {
 		class: "privacy-subject",
-		children: [e("div", {
+		children: [_("div", {
 			class: "grow",
-			children: [r && e("p", { children: [
-				e("b", {
+			children: [n && _("p", { children: [
+				_("b", {
 					dir: "auto",
-					children: D(r)
+					children: O(n)
 				}),
 				" ",
-				O(r)
-			] }), e("p", { children: e(B, { of: t }) })]
-		}), e(c, {
+				k(n)
+			] }), _("p", { children: _(B, { of: e }) })]
+		}), _(c, {
 			small: !0,
 			onClick: () => J(),
-			children: A("find.change")
+			children: j("find.change")
 		})]
 	});
 }
-function ie({ kinds: t }) {
-	let n = _("contact"), r = _(""), a = _(""), { data: o, problem: s } = u(() => Y(r.value), r.value), l = (e) => {
-		let t = String(new FormData(e).get("subject")).trim();
-		a.value = n.value === "session" && !K.test(t) ? A("find.notAnId") : "", n.value === "contact" ? r.value = t : a.value || J({ [n.value]: t });
-	}, d = n.value === "contact" ? o.value : null;
-	return e("form", {
+function ie({ kinds: e }) {
+	let t = o("contact"), n = o(""), i = o(""), { data: a, problem: s } = l(() => Y(n.value), n.value), u = (e) => {
+		let r = String(new FormData(e).get("subject")).trim();
+		i.value = t.value === "session" && !K.test(r) ? j("find.notAnId") : "", t.value === "contact" ? n.value = r : i.value || J({ [t.value]: r });
+	}, d = t.value === "contact" ? a.value : null;
+	return _("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), l(e.currentTarget);
+			e.preventDefault(), u(e.currentTarget);
 		},
 		children: [
-			e("div", {
+			_("div", {
 				class: "admin-toolbar",
 				children: [
-					e(i, {
-						label: A("find.kind"),
-						choices: t.map((e) => ({
+					_(r, {
+						label: j("find.kind"),
+						choices: e.map((e) => ({
 							value: e,
-							label: A(`kind.${e}`)
+							label: j(`kind.${e}`)
 						})),
-						value: n.value,
-						onChange: ({ currentTarget: e }) => n.value = e.value
+						value: t.value,
+						onChange: ({ currentTarget: e }) => t.value = e.value
 					}),
-					e("div", {
+					_("div", {
 						class: "grow",
-						children: e(i, {
-							label: A(`find.${n.value}`),
+						children: _(r, {
+							label: j(`find.${t.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
-							error: a.value
+							error: i.value
 						})
 					}),
-					e(c, {
+					_(c, {
 						type: "submit",
-						children: A(n.value === "contact" ? "find.search" : "find.select")
+						children: j(t.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			e(L, { problem: s.value }),
-			e("p", {
+			_(L, { problem: s.value }),
+			_("p", {
 				class: "soft",
 				role: "status",
-				children: d && A("find.count", { count: d.length })
+				children: d && j("find.count", { count: d.length })
 			}),
-			d?.map((t) => e(c, {
+			d?.map((e) => _(c, {
 				class: "privacy-hit",
-				onClick: () => J({ contact: t.contact_id }),
+				onClick: () => J({ contact: e.contact_id }),
 				children: [
-					e("b", {
+					_("b", {
 						dir: "auto",
-						children: D(t)
+						children: O(e)
 					}),
 					" ",
-					e("span", {
+					_("span", {
 						class: "soft cut",
-						children: O(t)
+						children: k(e)
 					})
 				]
-			}, t.contact_id))
+			}, e.contact_id))
 		]
 	});
 }
@@ -363,300 +363,300 @@ async function ae(e) {
 	let t = {
 		Authorization: `Bearer ${p.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, n = () => Promise.reject(A("export.interrupted")), r = {
+	}, n = () => Promise.reject(j("export.interrupted")), r = {
 		method: "POST",
 		headers: t,
 		body: JSON.stringify(e)
-	}, i = await fetch(new URL("v1/admin/access-exports", te), r).catch(n);
-	if (!i.ok) throw new x(i.status, await i.json().catch(() => null));
-	k(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
+	}, i = await fetch(new URL("v1/admin/access-exports", m), r).catch(n);
+	if (!i.ok) throw new b(i.status, await i.json().catch(() => null));
+	A(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function oe({ subject: t }) {
-	let n = U(t), r = _(!1), { busy: i, error: a, run: s } = C(N);
-	return e(o, { children: [e(W, { preview: n }), n.resource.data.value && e(o, { children: [
-		e("label", {
+function oe({ subject: e }) {
+	let t = U(e), n = o(!1), { busy: r, error: a, run: s } = w(N);
+	return _(i, { children: [_(W, { preview: t }), t.resource.data.value && _(i, { children: [
+		_("label", {
 			class: "row",
-			children: [e("input", {
+			children: [_("input", {
 				type: "checkbox",
-				checked: r.value,
-				onChange: () => r.value = !r.value
-			}), A("export.internal")]
+				checked: n.value,
+				onChange: () => n.value = !n.value
+			}), j("export.internal")]
 		}),
-		e("div", {
+		_("div", {
 			class: "row",
-			children: [e(c, {
+			children: [_(c, {
 				primary: !0,
-				icon: m,
-				"aria-disabled": i.value,
+				icon: f,
+				"aria-disabled": r.value,
 				onClick: () => void s(() => ae({
-					...t,
-					exclude: n.exclude,
-					internal: r.value
+					...e,
+					exclude: t.exclude,
+					internal: n.value
 				})),
-				children: A("export.go")
-			}), e("span", {
+				children: j("export.go")
+			}), _("span", {
 				class: "soft",
 				role: "status",
-				children: i.value && A("export.running")
+				children: r.value && j("export.running")
 			})]
 		}),
-		e(S, { text: a.value })
+		_(C, { text: a.value })
 	] })] });
 }
 // src/admin/privacy/ErasureList.tsx
-var se = async () => k((await y("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+var se = async () => A((await a("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
 async function ce(e) {
-	let t = await y("GET /v1/admin/erasures/{id}/certificate", { path: { id: e } });
-	k(JSON.stringify(t, null, 2), `erasure-${e}.json`);
+	let t = await a("GET /v1/admin/erasures/{id}/certificate", { path: { id: e } });
+	A(JSON.stringify(t, null, 2), `erasure-${e}.json`);
 }
 function le() {
-	let t = _([]), n = t.value.at(-1) ?? "", r = u(() => y("GET /v1/admin/erasures", { query: { cursor: n } }), n), { erasures: i, cursor: a } = r.data.value ?? {};
-	F(r, i?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: s, run: l } = C(N), d = [
-		A("reference"),
-		A("subject"),
-		A("erasure.requested"),
-		A("status"),
-		A("erasure.certificate")
+	let e = o([]), t = e.value.at(-1) ?? "", n = l(() => a("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: r, cursor: s } = n.data.value ?? {};
+	F(n, r?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: u, run: d } = w(N), p = [
+		j("reference"),
+		j("subject"),
+		j("erasure.requested"),
+		j("status"),
+		j("erasure.certificate")
 	];
-	return e(o, { children: [
-		e("div", {
+	return _(i, { children: [
+		_("div", {
 			class: "row privacy-heading",
-			children: [e("h2", {
+			children: [_("h2", {
 				class: "grow",
-				children: A("erasure.requests")
-			}), e(c, {
+				children: j("erasure.requests")
+			}), _(c, {
 				small: !0,
-				icon: m,
-				onClick: () => void l(se),
-				children: A("erasure.key")
+				icon: f,
+				onClick: () => void d(se),
+				children: j("erasure.key")
 			})]
 		}),
-		e(L, { problem: r.problem.value }),
-		e(S, { text: s.value }),
-		i?.length === 0 && e("p", {
+		_(L, { problem: n.problem.value }),
+		_(C, { text: u.value }),
+		r?.length === 0 && _("p", {
 			class: "soft",
-			children: A("erasure.none")
+			children: j("erasure.none")
 		}),
-		!!i?.length && e(R, {
-			label: A("erasure.requests"),
-			columns: d,
-			children: i.map((t) => e("tr", { children: [
-				e("td", {
+		!!r?.length && _(R, {
+			label: j("erasure.requests"),
+			columns: p,
+			children: r.map((e) => _("tr", { children: [
+				_("td", {
 					dir: "auto",
-					children: t.reference
+					children: e.reference
 				}),
-				e("td", { children: e(B, { of: t }) }),
-				e("td", { children: [I(t.requested_at), e("p", {
+				_("td", { children: _(B, { of: e }) }),
+				_("td", { children: [I(e.requested_at), _("p", {
 					class: "soft small-text",
-					children: t.requested_by
+					children: e.requested_by
 				})] }),
-				e("td", { children: e(ue, { erasure: t }) }),
-				e("td", { children: t.certificates > 0 && e(c, {
+				_("td", { children: _(ue, { erasure: e }) }),
+				_("td", { children: e.certificates > 0 && _(c, {
 					small: !0,
-					icon: m,
-					onClick: () => void l(() => ce(t.id)),
-					children: A("erasure.certificate")
+					icon: f,
+					onClick: () => void d(() => ce(e.id)),
+					children: j("erasure.certificate")
 				}) })
-			] }, t.id))
+			] }, e.id))
 		}),
-		(n || a) && e("div", {
+		(t || s) && _("div", {
 			class: "row",
-			children: [e(c, {
+			children: [_(c, {
 				small: !0,
-				disabled: !n,
-				onClick: () => t.value = t.value.slice(0, -1),
-				children: A("erasure.newer")
-			}), e(c, {
+				disabled: !t,
+				onClick: () => e.value = e.value.slice(0, -1),
+				children: j("erasure.newer")
+			}), _(c, {
 				small: !0,
-				disabled: !a,
-				onClick: () => t.value = [...t.value, a ?? ""],
-				children: A("erasure.older")
+				disabled: !s,
+				onClick: () => e.value = [...e.value, s ?? ""],
+				children: j("erasure.older")
 			})]
 		})
 	] });
 }
-function ue({ erasure: { status: t, erased: n, conversations: r, held: i, contact_held: a, last_error: s } }) {
-	let c = [
-		A("erasure.progress", {
-			erased: n,
-			count: r
+function ue({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: a, last_error: o } }) {
+	let s = [
+		j("erasure.progress", {
+			erased: t,
+			count: n
 		}),
-		i > 0 && A("erasure.heldCount", { count: i }),
-		a && A("erasure.contactHeld")
+		r > 0 && j("erasure.heldCount", { count: r }),
+		a && j("erasure.contactHeld")
 	];
-	return e(o, { children: [
-		e("b", {
+	return _(i, { children: [
+		_("b", {
 			role: "status",
-			children: A(`erasure.${t}`)
+			children: j(`erasure.${e}`)
 		}),
-		e("p", {
+		_("p", {
 			class: "soft small-text",
-			children: c.filter(Boolean).join(", ")
+			children: s.filter(Boolean).join(", ")
 		}),
-		s && e("p", {
+		o && _("p", {
 			class: "error-line small-text",
-			children: A("erasure.retrying", { error: s })
+			children: j("erasure.retrying", { error: o })
 		})
 	] });
 }
-function de({ subject: t, onAccepted: n }) {
-	let r = U(t), i = _(!1), { value: a } = r.resource.data, s = a?.contact_held || a?.conversations.some(({ held: e }) => e);
-	return e(o, { children: [
-		e(W, { preview: r }),
-		s && e(w, {
+function de({ subject: e, onAccepted: t }) {
+	let n = U(e), r = o(!1), { value: a } = n.resource.data, s = a?.contact_held || a?.conversations.some(({ held: e }) => e);
+	return _(i, { children: [
+		_(W, { preview: n }),
+		s && _(T, {
 			kind: "warning",
-			children: A("erasure.held")
+			children: j("erasure.held")
 		}),
-		a && e("div", { children: e(c, {
+		a && _("div", { children: _(c, {
 			primary: !0,
-			disabled: r.count === 0 && "session" in t,
-			onClick: () => i.value = !0,
-			children: A("erasure.start")
+			disabled: n.count === 0 && "session" in e,
+			onClick: () => r.value = !0,
+			children: j("erasure.start")
 		}) }),
-		i.value && e(et, {
-			subject: t,
-			preview: r,
-			onAccepted: n,
-			onClose: () => i.value = !1
+		r.value && _(et, {
+			subject: e,
+			preview: n,
+			onAccepted: t,
+			onClose: () => r.value = !1
 		})
 	] });
 }
-function et({ subject: t, preview: { resource: n, exclude: r, count: a }, onAccepted: o, onClose: s }) {
-	let [c, l] = [_(""), _("")], { busy: u, error: f, run: p } = C(N), m = P(c.value, a), h = async () => {
-		let e = {
-			...t,
-			exclude: r,
-			reference: c.value.trim(),
-			confirmed_count: a
+function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAccepted: s, onClose: c }) {
+	let [l, d] = [o(""), o("")], { busy: f, error: p, run: m } = w(N), h = P(l.value, i), g = async () => {
+		let r = {
+			...e,
+			exclude: n,
+			reference: l.value.trim(),
+			confirmed_count: i
 		};
-		await y("POST /v1/admin/erasures", {
-			header: m,
-			body: e,
+		await a("POST /v1/admin/erasures", {
+			header: h,
+			body: r,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof x && e.code === "erasure_changed" && n.load(), e;
-		}), o();
+			throw e instanceof b && e.code === "erasure_changed" && t.load(), e;
+		}), s();
 	};
-	return e(d, {
-		title: A("erasure.confirm"),
-		action: A("erasure.go"),
-		disabled: u.value || l.value.trim() !== String(a),
-		error: f.value,
-		onSubmit: () => void p(h),
-		onClose: s,
+	return _(u, {
+		title: j("erasure.confirm"),
+		action: j("erasure.go"),
+		disabled: f.value || d.value.trim() !== String(i),
+		error: p.value,
+		onSubmit: () => void m(g),
+		onClose: c,
 		children: [
-			e("p", { children: A("session" in t ? "erasure.conversations" : "erasure.contact", { count: a }) }),
-			e(V, {
-				value: c.value,
-				onInput: (e) => c.value = e
+			_("p", { children: j("session" in e ? "erasure.conversations" : "erasure.contact", { count: i }) }),
+			_(V, {
+				value: l.value,
+				onInput: (e) => l.value = e
 			}),
-			e(i, {
-				label: A("erasure.type", { count: String(a) }),
+			_(r, {
+				label: j("erasure.type", { count: String(i) }),
 				inputMode: "numeric",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => l.value = e.value
+				onInput: ({ currentTarget: e }) => d.value = e.value
 			})
 		]
 	});
 }
 // src/admin/privacy/Holds.tsx
 var Z = [...G, "service"];
-function tt({ subject: t, onPlaced: n }) {
-	let r = _(""), { busy: i, error: a, run: o } = C(N), s = P(r.value), l = async () => {
-		let e = {
-			...t,
-			reference: r.value.trim()
+function tt({ subject: e, onPlaced: t }) {
+	let n = o(""), { busy: r, error: i, run: s } = w(N), l = P(n.value), u = async () => {
+		let r = {
+			...e,
+			reference: n.value.trim()
 		};
-		n((await y("POST /v1/admin/holds", {
-			header: s,
-			body: e
+		t((await a("POST /v1/admin/holds", {
+			header: l,
+			body: r
 		})).already_erasing);
 	};
-	return e("form", {
+	return _("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), o(l);
+			e.preventDefault(), s(u);
 		},
-		children: [e("div", {
+		children: [_("div", {
 			class: "admin-toolbar",
-			children: [e("div", {
+			children: [_("div", {
 				class: "grow",
-				children: e(V, {
-					value: r.value,
-					onInput: (e) => r.value = e
+				children: _(V, {
+					value: n.value,
+					onInput: (e) => n.value = e
 				})
-			}), e(c, {
+			}), _(c, {
 				type: "submit",
 				primary: !0,
-				disabled: i.value,
-				children: A("holds.place")
+				disabled: r.value,
+				children: j("holds.place")
 			})]
-		}), e(S, { text: a.value })]
+		}), _(C, { text: i.value })]
 	});
 }
 function nt({ hold: { id: t, reference: n }, onClose: r }) {
-	let { busy: i, error: a, run: o } = C(N), c = async () => {
-		await y("DELETE /v1/admin/holds/{id}", { path: { id: t } }).catch((e) => {
-			if (!(e instanceof x && e.status === 404)) throw e;
+	let { busy: i, error: o, run: s } = w(N), c = async () => {
+		await a("DELETE /v1/admin/holds/{id}", { path: { id: t } }).catch((e) => {
+			if (!(e instanceof b && e.status === 404)) throw e;
 		}), r();
 	};
-	return e(d, {
-		title: A("holds.releaseTitle", { reference: s(n) }),
-		action: A("holds.releaseGo"),
+	return _(u, {
+		title: j("holds.releaseTitle", { reference: e(n) }),
+		action: j("holds.releaseGo"),
 		disabled: i.value,
-		error: a.value,
-		onSubmit: () => void o(c),
+		error: o.value,
+		onSubmit: () => void s(c),
 		onClose: r,
-		children: e("p", { children: A("holds.releaseHint") })
+		children: _("p", { children: j("holds.releaseHint") })
 	});
 }
 function rt({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${A(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${A("retention.counts", {
+	return `${j(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${j("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function it({ rules: t }) {
-	return t.length === 0 ? e("p", { children: A("retention.none") }) : e(R, {
-		label: A("retention.title"),
+function it({ rules: e }) {
+	return e.length === 0 ? _("p", { children: j("retention.none") }) : _(R, {
+		label: j("retention.title"),
 		columns: [
-			A("retention.data"),
-			A("retention.keep"),
-			A("retention.pending")
+			j("retention.data"),
+			j("retention.keep"),
+			j("retention.pending")
 		],
-		children: t.map(({ kind: t, service: n = "", keep: r, pending: i }) => e("tr", { children: [
-			e("td", { children: A(`retention.${t}`, { service: n }) }),
-			e("td", { children: r ?? A("retention.forever") }),
-			e("td", { children: i && e("b", { children: A("retention.from", {
-				keep: i.keep,
-				time: I(i.effective_at)
+		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => _("tr", { children: [
+			_("td", { children: j(`retention.${e}`, { service: t }) }),
+			_("td", { children: n ?? j("retention.forever") }),
+			_("td", { children: r && _("b", { children: j("retention.from", {
+				keep: r.keep,
+				time: I(r.effective_at)
 			}) }) })
-		] }, `${t} ${n}`))
+		] }, `${e} ${t}`))
 	});
 }
-function at({ now: t, onConfirm: n }) {
-	return e("form", {
+function at({ now: e, onConfirm: t }) {
+	return _("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), n(String(new FormData(e.currentTarget).get("date")));
+			e.preventDefault(), t(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [e(w, {
+		children: [_(T, {
 			kind: "warning",
-			children: A("retention.paused", { time: I(t) })
-		}), e("div", {
+			children: j("retention.paused", { time: I(e) })
+		}), _("div", {
 			class: "admin-toolbar",
-			children: [e(i, {
-				label: A("retention.today"),
+			children: [_(r, {
+				label: j("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), e(c, {
+			}), _(c, {
 				type: "submit",
 				primary: !0,
-				children: A("retention.confirm")
+				children: j("retention.confirm")
 			})]
 		})]
 	});
@@ -666,92 +666,92 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let t = q(G), n = _(0);
-		return e(o, { children: [
-			e("h2", { children: A("erasure.title") }),
-			e("p", {
+		let e = q(G), t = o(0);
+		return _(i, { children: [
+			_("h2", { children: j("erasure.title") }),
+			_("p", {
 				class: "soft",
-				children: A("erasure.intro")
+				children: j("erasure.intro")
 			}),
-			e(X, { kinds: G }),
-			t && e(de, {
-				subject: t,
+			_(X, { kinds: G }),
+			e && _(de, {
+				subject: e,
 				onAccepted: () => {
-					n.value += 1, J();
+					t.value += 1, J();
 				}
-			}, JSON.stringify(t)),
-			e(le, {}, n.value)
+			}, JSON.stringify(e)),
+			_(le, {}, t.value)
 		] });
 	},
 	export: function() {
-		let t = q(G);
-		return e(o, { children: [
-			e("h2", { children: A("export.title") }),
-			e("p", {
+		let e = q(G);
+		return _(i, { children: [
+			_("h2", { children: j("export.title") }),
+			_("p", {
 				class: "soft",
-				children: A("export.intro")
+				children: j("export.intro")
 			}),
-			e(X, { kinds: G }),
-			t && e(oe, { subject: t }, JSON.stringify(t))
+			_(X, { kinds: G }),
+			e && _(oe, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let t = q(Z), n = u(() => y("GET /v1/admin/holds", {}), ""), r = _([]), i = _(null), a = (e) => {
-			r.value = e, J(), n.load();
-		}, s = n.data.value?.holds;
-		return e(o, { children: [
-			e("h2", { children: A("holds.title") }),
-			e("p", {
+		let e = q(Z), t = l(() => a("GET /v1/admin/holds", {}), ""), n = o([]), r = o(null), s = (e) => {
+			n.value = e, J(), t.load();
+		}, u = t.data.value?.holds;
+		return _(i, { children: [
+			_("h2", { children: j("holds.title") }),
+			_("p", {
 				class: "soft",
-				children: A("holds.intro")
+				children: j("holds.intro")
 			}),
-			e(X, { kinds: Z }),
-			t && e(tt, {
-				subject: t,
-				onPlaced: a
-			}, JSON.stringify(t)),
-			r.value.length > 0 && e(w, {
+			_(X, { kinds: Z }),
+			e && _(tt, {
+				subject: e,
+				onPlaced: s
+			}, JSON.stringify(e)),
+			n.value.length > 0 && _(T, {
 				kind: "error",
-				children: A("holds.tooLate", { ids: r.value.join(", ") })
+				children: j("holds.tooLate", { ids: n.value.join(", ") })
 			}),
-			e("h2", {
+			_("h2", {
 				class: "privacy-heading",
-				children: A("holds.active")
+				children: j("holds.active")
 			}),
-			e(L, { problem: n.problem.value }),
-			s?.length === 0 && e("p", {
+			_(L, { problem: t.problem.value }),
+			u?.length === 0 && _("p", {
 				class: "soft",
-				children: A("holds.none")
+				children: j("holds.none")
 			}),
-			!!s?.length && e(R, {
-				label: A("holds.active"),
+			!!u?.length && _(R, {
+				label: j("holds.active"),
 				columns: [
-					A("reference"),
-					A("subject"),
-					A("holds.placed"),
-					A("holds.action")
+					j("reference"),
+					j("subject"),
+					j("holds.placed"),
+					j("holds.action")
 				],
-				children: s.map((t) => e("tr", { children: [
-					e("td", {
+				children: u.map((e) => _("tr", { children: [
+					_("td", {
 						dir: "auto",
-						children: t.reference
+						children: e.reference
 					}),
-					e("td", { children: e(B, { of: t }) }),
-					e("td", { children: [I(t.placed_at), e("p", {
+					_("td", { children: _(B, { of: e }) }),
+					_("td", { children: [I(e.placed_at), _("p", {
 						class: "soft small-text",
-						children: t.placed_by
+						children: e.placed_by
 					})] }),
-					e("td", { children: e(c, {
+					_("td", { children: _(c, {
 						small: !0,
-						onClick: () => i.value = t,
-						children: A("holds.release")
+						onClick: () => r.value = e,
+						children: j("holds.release")
 					}) })
-				] }, t.id))
+				] }, e.id))
 			}),
-			i.value && e(nt, {
-				hold: i.value,
+			r.value && _(nt, {
+				hold: r.value,
 				onClose: () => {
-					i.value = null, n.load();
+					r.value = null, t.load();
 				}
 			})
 		] });
@@ -759,57 +759,57 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let t = u(() => y("GET /v1/admin/retention", {}), ""), { value: n } = t.data, r = !!n && !n.paused && (n.pass_requested || !!n.pass && !n.pass.finished_at);
-		F(t, r);
-		let { error: i, run: a } = C(N), s = (e) => void a(() => e().then(() => t.load()));
-		return e(o, { children: [
-			e("h2", { children: A("retention.title") }),
-			e("p", {
+		let e = l(() => a("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
+		F(e, n);
+		let { error: r, run: o } = w(N), s = (t) => void o(() => t().then(() => e.load()));
+		return _(i, { children: [
+			_("h2", { children: j("retention.title") }),
+			_("p", {
 				class: "soft",
-				children: A("retention.intro")
+				children: j("retention.intro")
 			}),
-			e(L, { problem: t.problem.value }),
-			n?.paused && e(at, {
-				now: n.now,
-				onConfirm: (e) => s(() => y("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+			_(L, { problem: e.problem.value }),
+			t?.paused && _(at, {
+				now: t.now,
+				onConfirm: (e) => s(() => a("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			n && e(it, { rules: n.rules }),
-			n && e(o, { children: [e("div", {
+			t && _(it, { rules: t.rules }),
+			t && _(i, { children: [_("div", {
 				class: "row privacy-heading",
-				children: [e("h2", {
+				children: [_("h2", {
 					class: "grow",
-					children: A("retention.pass")
-				}), e(c, {
+					children: j("retention.pass")
+				}), _(c, {
 					small: !0,
-					disabled: r || n.paused || !n.rules.some(({ keep: e }) => e),
-					onClick: () => s(() => y("POST /v1/admin/retention/passes", {})),
-					children: A("retention.run")
+					disabled: n || t.paused || !t.rules.some(({ keep: e }) => e),
+					onClick: () => s(() => a("POST /v1/admin/retention/passes", {})),
+					children: j("retention.run")
 				})]
-			}), e("p", {
+			}), _("p", {
 				role: "status",
-				children: n.pass ? rt(n.pass) : A("retention.noPass")
+				children: t.pass ? rt(t.pass) : j("retention.noPass")
 			})] }),
-			e(S, { text: i.value })
+			_(C, { text: r.value })
 		] });
 	}
 }, $ = Object.keys(Q);
 function ot() {
-	let t = $.find((e) => e === g.value.tab) ?? "erasure", n = Q[t];
-	return e(E, {
-		title: T("page.privacy"),
+	let e = $.find((e) => e === h.value.tab) ?? "erasure", t = Q[e];
+	return _(D, {
+		title: E("page.privacy"),
 		class: "privacy",
-		children: [e("fieldset", {
+		children: [_("fieldset", {
 			class: "switch",
-			children: [e("legend", {
+			children: [_("legend", {
 				class: "unseen",
-				children: A("tab.label")
-			}), $.map((n) => e("label", { children: [e("input", {
+				children: j("tab.label")
+			}), $.map((t) => _("label", { children: [_("input", {
 				type: "radio",
 				name: "privacy-tab",
-				checked: n === t,
-				onChange: () => b({ tab: n }, { step: !0 })
-			}), A(`tab.${n}`)] }, n))]
-		}), e(n, {})]
+				checked: t === e,
+				onChange: () => S({ tab: t }, { step: !0 })
+			}), j(`tab.${t}`)] }, t))]
+		}), _(t, {})]
 	});
 }
 export { ot as default };

@@ -1,4 +1,4 @@
-import { An as e, At as t, C as n, Dn as r, Dt as i, En as a, Ft as o, Gn as s, Hn as c, Kn as l, Lt as u, Nt as d, P as f, Pt as p, Rn as m, Rt as h, S as g, Un as _, Vn as v, Vt as y, Wn as b, Wt as x, X as S, Xt as C, Yt as w, Z as ee, a as T, an as E, c as te, dn as ne, en as re, f as ie, fn as ae, i as D, in as O, jn as oe, jt as se, kn as ce, l as le, n as ue, o as de, qn as et, qt as tt, r as k, sn as nt, st as rt, t as it, tn as at, un as A, vn as ot, x as st } from "./shared.js";
+import { Bn as e, C as t, Ft as n, Gn as r, Gt as i, Ht as a, It as o, Jn as s, Jt as c, Kn as l, Mn as u, Mt as d, Nn as f, On as p, Ot as m, P as h, Pt as g, Rt as _, S as v, Un as y, Wn as ee, X as b, Xt as x, Yn as S, Z as C, Zt as w, a as T, an as E, c as te, cn as ne, ct as re, dn as D, f as ie, fn as ae, i as O, jn as oe, jt as k, kn as se, l as ce, n as le, nn as ue, o as de, on as et, pn as tt, qn as nt, r as A, t as rt, tn as it, x as at, yn as ot, zt as st } from "./shared.js";
 // src/reports/i18n/en.ts
 var ct = {
 	title: "Reports",
@@ -195,10 +195,10 @@ var ct = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, j = r(ct, { de: () => a(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = r(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => a(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
+}, j = se(ct, { de: () => p(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = se(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => p(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
 function nn(e, t) {
-	let n = `${ce.value} ${JSON.stringify(t)}`;
-	return tn.has(n) || tn.set(n, new e(ce.value, t)), tn.get(n);
+	let n = `${oe.value} ${JSON.stringify(t)}`;
+	return tn.has(n) || tn.set(n, new e(oe.value, t)), tn.get(n);
 }
 var M = (e, t, n = {}) => nn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
@@ -275,21 +275,21 @@ var un = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e));
 // src/reports/names.ts
 function dn(e) {
 	let t = `name.${e}`;
-	return lt(t) ? j(t) : A(e);
+	return lt(t) ? j(t) : D(e);
 }
 var er = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], tr = (e) => er.includes(e) ? dn(e) : A(e), nr = {
-	unit: (e) => A(e, o.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: y,
-	queue: h,
-	channel: (e) => e === "web" && !d(e) ? dn(e) : p(e),
-	agent: se,
-	bot: (e) => A(e, se(e)),
-	tag: x,
+], tr = (e) => er.includes(e) ? dn(e) : D(e), nr = {
+	unit: (e) => D(e, o.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: a,
+	queue: st,
+	channel: (e) => e === "web" && !g(e) ? dn(e) : n(e),
+	agent: d,
+	bot: (e) => D(e, d(e)),
+	tag: i,
 	missed_deadline: dn
 }, rr = (e, t) => nr[e](t);
 function ir(e, t) {
@@ -307,9 +307,9 @@ function ir(e, t) {
 }
 // src/reports/parts/Defined.tsx
 var ar = 8;
-function R({ definition: e, onClick: n, children: r }) {
-	let i = _(), a = v(null), o = v(null), [c, u] = b(!1), d = () => u(!0), f = () => u(!1);
-	return s(() => {
+function or({ definition: e, onClick: t, children: n }) {
+	let i = r(), a = y(null), o = y(null), [c, u] = l(!1), d = () => u(!0), f = () => u(!1);
+	return nt(() => {
 		let e = o.current;
 		if (!c || !e) return;
 		let t = () => {
@@ -324,19 +324,19 @@ function R({ definition: e, onClick: n, children: r }) {
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [c, e]), !e && !n ? t(l, { children: r }) : t("span", {
+	}, [c, e]), !e && !t ? k(s, { children: n }) : k("span", {
 		onPointerEnter: d,
 		onPointerLeave: f,
-		children: [t("button", {
+		children: [k("button", {
 			ref: a,
 			type: "button",
-			class: `term ${n ? "sorts" : ""}`,
+			class: `term ${t ? "sorts" : ""}`,
 			"aria-describedby": e && i,
 			onFocus: d,
 			onBlur: f,
-			onClick: n ?? d,
-			children: r
-		}), e && t("span", {
+			onClick: t ?? d,
+			children: n
+		}), e && k("span", {
 			ref: o,
 			id: i,
 			role: "tooltip",
@@ -346,30 +346,30 @@ function R({ definition: e, onClick: n, children: r }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function z({ title: e, definition: n, note: r, controls: i, half: a, children: o }) {
-	let s = _();
-	return t("section", {
+function sr({ title: e, definition: t, note: n, controls: i, half: a, children: o }) {
+	let s = r();
+	return k("section", {
 		class: `report-card ${a ? "half" : ""}`,
 		"aria-labelledby": s,
-		children: [t("header", { children: [
-			t("h2", {
+		children: [k("header", { children: [
+			k("h2", {
 				id: s,
-				children: t(R, {
-					definition: n,
+				children: k(or, {
+					definition: t,
 					children: e
 				})
 			}),
-			t("p", {
+			k("p", {
 				class: "grow soft small-text",
-				children: r
+				children: n
 			}),
 			i
 		] }), o]
 	});
 }
 // src/reports/logic/table.ts
-var or = "name";
-function sr(e, t, n) {
+var cr = "name";
+function lr(e, t, n) {
 	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
 	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
 		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
@@ -377,92 +377,92 @@ function sr(e, t, n) {
 	});
 }
 // src/reports/parts/Table.tsx
-var cr = 100;
-function lr({ cell: { text: e, href: n, heat: r } }) {
-	return t(n ? "a" : "span", {
-		class: `value ${r ?? ""}`,
-		href: n,
+var ur = 100;
+function dr({ cell: { text: e, href: t, heat: n } }) {
+	return k(t ? "a" : "span", {
+		class: `value ${n ?? ""}`,
+		href: t,
 		children: [
-			r && t(i, { size: "small" }),
+			n && k(m, { size: "small" }),
 			e,
-			r && t("span", {
+			n && k("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})
 		]
 	});
 }
-function ur({ label: e, name: n, columns: r, rows: i, total: a, sort: o, bars: s }) {
-	let [c, l] = b(cr), u = o ? sr(i, r, o.order) : i, d = i.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), p = (e) => e.map((e, n) => t("td", {
-		"data-metric": r[n]?.key,
-		children: t(lr, { cell: e })
-	}, n)), m = ({ key: e, title: n, definition: r }) => {
-		let i = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
-		return t("th", {
+function ei({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: o }) {
+	let [s, c] = l(ur), u = a ? lr(r, n, a.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => k("td", {
+		"data-metric": n[t]?.key,
+		children: k(dr, { cell: e })
+	}, t)), p = ({ key: e, title: t, definition: n }) => {
+		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
+		return k("th", {
 			scope: "col",
-			"aria-sort": i,
-			children: t(R, {
-				definition: r,
-				onClick: o && (() => o.onOrder(function(e, t) {
+			"aria-sort": r,
+			children: k(or, {
+				definition: n,
+				onClick: a && (() => a.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(o.order, e))),
-				children: [n, i && t(S, { size: "small" })]
+				}(a.order, e))),
+				children: [t, r && k(b, { size: "small" })]
 			})
 		}, e);
 	};
-	return t("div", {
+	return k("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [t("table", {
-			class: s ? "with-bars" : "",
+		children: [k("table", {
+			class: o ? "with-bars" : "",
 			children: [
-				t("thead", { children: t("tr", { children: [
-					m({
-						key: or,
-						title: n
+				k("thead", { children: k("tr", { children: [
+					p({
+						key: cr,
+						title: t
 					}),
-					s && t("td", {}),
-					r.map(m)
+					o && k("td", {}),
+					n.map(p)
 				] }) }),
-				t("tbody", { children: u.slice(0, c).map((e) => t("tr", {
+				k("tbody", { children: u.slice(0, s).map((e) => k("tr", {
 					"data-id": e.key,
 					children: [
-						t("th", {
+						k("th", {
 							scope: "row",
-							children: t("bdi", { children: e.href ? t("a", {
+							children: k("bdi", { children: e.href ? k("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						s && t("td", {
+						o && k("td", {
 							class: "bar",
-							children: t("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
+							children: k("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
 						}),
-						p(e.cells)
+						f(e.cells)
 					]
 				}, e.key)) }),
-				a && t("tfoot", { children: t("tr", { children: [
-					t("th", {
+				i && k("tfoot", { children: k("tr", { children: [
+					k("th", {
 						scope: "row",
 						children: j("table.total")
 					}),
-					s && t("td", {}),
-					p(a)
+					o && k("td", {}),
+					f(i)
 				] }) })
 			]
-		}), i.length > c && t(f, {
+		}), r.length > s && k(h, {
 			small: !0,
 			class: "more",
-			onClick: () => l(c + cr),
-			children: j("table.more", { count: i.length - c })
+			onClick: () => c(s + ur),
+			children: j("table.more", { count: r.length - s })
 		})]
 	});
 }
 // src/reports/tabs.ts
-var dr = [
+var ti = [
 	"unit",
 	"service",
 	"queue",
@@ -471,14 +471,14 @@ var dr = [
 	"bot",
 	"tag",
 	"missed_deadline"
-], B = [
+], R = [
 	"unit",
 	"service",
 	"queue",
 	"channel"
-], ei = {
+], ni = {
 	overview: {
-		filters: B,
+		filters: R,
 		groups: ["queue"],
 		activity: [
 			"started",
@@ -522,7 +522,7 @@ var dr = [
 		breakdowns: []
 	},
 	queues: {
-		filters: B,
+		filters: R,
 		groups: ["queue", "service"],
 		tilesFromTable: !0,
 		activity: [
@@ -570,7 +570,7 @@ var dr = [
 		breakdowns: ["wait_histogram"]
 	},
 	agents: {
-		filters: [...B, "agent"],
+		filters: [...R, "agent"],
 		groups: ["agent"],
 		tilesFromTable: !0,
 		activity: ["handled", "signed_in_time"],
@@ -664,7 +664,7 @@ var dr = [
 		breakdowns: ["bot_results", "survey_scores"]
 	},
 	channels: {
-		filters: B,
+		filters: R,
 		groups: ["channel"],
 		activity: [
 			"started",
@@ -709,7 +709,7 @@ var dr = [
 	},
 	satisfaction: {
 		filters: [
-			...B,
+			...R,
 			"agent",
 			"tag"
 		],
@@ -747,7 +747,7 @@ var dr = [
 	},
 	tags: {
 		filters: [
-			...B,
+			...R,
 			"tag",
 			"missed_deadline"
 		],
@@ -778,7 +778,7 @@ var dr = [
 		}],
 		breakdowns: ["dispositions"]
 	}
-}, V = ei, ti = (e) => e ? Object.keys(ei) : ["agents", "satisfaction"], H = [
+}, z = ni, ri = (e) => e ? Object.keys(ni) : ["agents", "satisfaction"], B = [
 	"5",
 	"10",
 	"15",
@@ -791,7 +791,7 @@ var dr = [
 	"180",
 	"300",
 	"600"
-], ni = [
+], ii = [
 	1,
 	2,
 	5,
@@ -809,8 +809,8 @@ var dr = [
 	10800,
 	21600,
 	43200
-], ri = 4;
-function ii(e) {
+], ai = 4;
+function oi(e) {
 	let t = 10 ** Math.floor(Math.log10(e));
 	return t * ([
 		1,
@@ -818,7 +818,7 @@ function ii(e) {
 		5
 	].find((n) => n * t >= e) ?? 10);
 }
-function ai(e, t) {
+function si(e, t) {
 	if (t === "ratio" && (e > .6 || e === 0) && e <= 1) return [
 		0,
 		.25,
@@ -826,344 +826,344 @@ function ai(e, t) {
 		.75,
 		1
 	];
-	let n = Math.max(e / ri, {
+	let n = Math.max(e / ai, {
 		count: 1,
 		duration: 1e3,
 		ratio: .01
-	}[t]), r = t === "duration" && (ni.find((e) => e * 1e3 >= n) ?? ii(n / 864e5) * 86400), i = r ? r * 1e3 : ii(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
+	}[t]), r = t === "duration" && (ii.find((e) => e * 1e3 >= n) ?? oi(n / 864e5) * 86400), i = r ? r * 1e3 : oi(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
 	return Array.from({ length: a + 1 }, (e, t) => Number((t * i).toPrecision(12)));
 }
-var oi = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, si = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
+var ci = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, li = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
 // src/reports/charts/Chart.tsx
-function ci({ axis: e, controls: n, ...r }) {
-	let { slots: i, series: a, title: o, target: s, kind: c } = r, [l, u] = b(!1), [d, p] = b(-1), m = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, h = i[d], g = t(f, {
+function ui({ axis: e, controls: t, ...n }) {
+	let { slots: r, series: i, title: a, target: o, kind: s } = n, [c, u] = l(!1), [d, f] = l(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, m = r[d], g = k(h, {
 		small: !0,
 		bare: !0,
-		icon: rt,
-		"aria-pressed": l,
-		onClick: () => u(!l),
+		icon: re,
+		"aria-pressed": c,
+		onClick: () => u(!c),
 		children: j("chart.table")
-	}), _ = () => i.map((e, t) => ({
+	}), _ = () => r.map((e, t) => ({
 		key: String(t),
-		name: m(e),
-		cells: a.flatMap(({ cells: e }) => e[t] ?? [])
+		name: p(e),
+		cells: i.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return t(z, {
-		...r,
-		note: h ? m(h) : r.note,
-		controls: [n, g],
-		children: l ? t("div", {
+	return k(sr, {
+		...n,
+		note: m ? p(m) : n.note,
+		controls: [t, g],
+		children: c ? k("div", {
 			class: "chart",
-			children: t(ur, {
-				label: o,
+			children: k(ei, {
+				label: a,
 				name: e,
-				columns: a,
+				columns: i,
 				rows: _()
 			})
-		}) : t("div", {
+		}) : k("div", {
 			class: "chart",
-			children: [t("ul", {
+			children: [k("ul", {
 				class: "legend",
-				children: [a.map(({ key: e, title: n, definition: r, mark: i, color: a, cells: o }) => t("li", {
-					class: `key-${i} ${a}`,
+				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => k("li", {
+					class: `key-${r} ${i}`,
 					children: [
-						t(R, {
-							definition: r,
-							children: n
+						k(or, {
+							definition: n,
+							children: t
 						}),
 						" ",
-						t("b", { children: o[d]?.text })
+						k("b", { children: a[d]?.text })
 					]
-				}, e)), s != null && t("li", {
+				}, e)), o != null && k("li", {
 					class: "key-line target",
-					children: j("target.is", { target: P(s, c) })
+					children: j("target.is", { target: P(o, s) })
 				})]
-			}), t(ea, {
-				...r,
-				label: j("chart.image", { title: o }),
-				onHover: p
+			}), k(na, {
+				...n,
+				label: j("chart.image", { title: a }),
+				onHover: f
 			})]
 		})
 	});
 }
-var li = 184, U = {
+var di = 184, V = {
 	top: 8,
 	right: 12,
 	bottom: 22,
 	left: 44
-}, ui = 44, di = 12;
-function ea(e) {
-	let { slots: n, series: r, kind: i, target: a, strides: o, labelWidth: s = 64, label: l, onHover: u } = e, d = v(null), [f, p] = b(600);
-	c(() => {
-		let e = new ResizeObserver(([e]) => e && p(e.contentRect.width));
-		return d.current && e.observe(d.current), () => e.disconnect();
+}, ea = 44, ta = 12;
+function na(e) {
+	let { slots: t, series: n, kind: r, target: i, strides: a, labelWidth: o = 64, label: s, onHover: c } = e, u = y(null), [d, f] = l(600);
+	ee(() => {
+		let e = new ResizeObserver(([e]) => e && f(e.contentRect.width));
+		return u.current && e.observe(u.current), () => e.disconnect();
 	}, []);
-	let m = r.filter(({ mark: e }) => e === "bar"), h = r.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = n.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), y = ai(Math.max(a ?? 0, ..._), i === "decimal" ? "count" : i), [x, S, C] = [
-		U.left,
-		f - U.right,
-		li - U.bottom
-	], w = Math.max(0, S - x) / n.length, ee = Math.min(ui, w * .72), T = (e) => x + (e + .5) * w, E = (e) => C - e / (y.at(-1) ?? 1) * (C - U.top), te = function(e, t, n) {
+	let p = n.filter(({ mark: e }) => e === "bar"), m = n.filter(({ mark: e }) => e === "line"), h = (e, t) => p.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), g = t.map((e, t) => Math.max(h(t, p.length), ...m.map(({ cells: e }) => e[t]?.value ?? 0))), _ = si(Math.max(i ?? 0, ...g), r === "decimal" ? "count" : r), [v, b, x] = [
+		V.left,
+		d - V.right,
+		di - V.bottom
+	], S = Math.max(0, b - v) / t.length, C = Math.min(ea, S * .72), w = (e) => v + (e + .5) * S, T = (e) => x - e / (_.at(-1) ?? 1) * (x - V.top), E = function(e, t, n) {
 		let r = Math.ceil(e / Math.max(1, t)), i = n.at(-1) ?? 1;
 		return n.find((e) => e >= r) ?? Math.ceil(r / i) * i;
-	}(n.length, Math.floor((S - x) / s), o), ne = ({ key: e, color: n, cells: r }, i, a) => {
-		let o = E(g(a, i + 1)), s = E(g(a, i)) - o;
-		return t(ta, {
-			href: r[a]?.href,
-			children: t("rect", {
-				class: n,
-				x: T(a) - ee / 2,
-				y: o,
-				width: ee,
-				height: s
+	}(t.length, Math.floor((b - v) / o), a), te = ({ key: e, color: t, cells: n }, r, i) => {
+		let a = T(h(i, r + 1)), o = T(h(i, r)) - a;
+		return k(ra, {
+			href: n[i]?.href,
+			children: k("rect", {
+				class: t,
+				x: w(i) - C / 2,
+				y: a,
+				width: C,
+				height: o
 			})
 		}, e);
-	}, re = ({ key: e, color: r, cells: i }) => {
-		let a = i.map(({ value: e }, t) => e === null ? null : [T(t), E(e)]), o = (e) => w >= di && r !== "previous" || !(a[e - 1] || a[e + 1]);
-		return t("g", {
-			class: `trace ${r}`,
-			children: [t("path", { d: si(a) }), a.map((e, r) => e && o(r) && t("circle", {
-				class: `${i[r]?.heat} ${n[r]?.isProvisional ? "provisional" : ""}`,
+	}, ne = ({ key: e, color: n, cells: r }) => {
+		let i = r.map(({ value: e }, t) => e === null ? null : [w(t), T(e)]), a = (e) => S >= ta && n !== "previous" || !(i[e - 1] || i[e + 1]);
+		return k("g", {
+			class: `trace ${n}`,
+			children: [k("path", { d: li(i) }), i.map((e, n) => e && a(n) && k("circle", {
+				class: `${r[n]?.heat} ${t[n]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
 				r: 3
-			}, r))]
+			}, n))]
 		}, e);
 	};
-	return t("div", {
-		ref: d,
+	return k("div", {
+		ref: u,
 		class: "plot",
 		role: "img",
-		"aria-label": l,
-		onPointerLeave: () => u(-1),
-		children: t("svg", {
-			width: f,
-			height: li,
+		"aria-label": s,
+		onPointerLeave: () => c(-1),
+		children: k("svg", {
+			width: d,
+			height: di,
 			"aria-hidden": "true",
 			children: [
-				y.map((e) => t("g", {
+				_.map((e) => k("g", {
 					class: "grid",
-					children: [t("path", { d: `M${x} ${Math.round(E(e)) + .5}H${S}` }), t("text", {
-						x: x - 6,
-						y: E(e) + 4,
+					children: [k("path", { d: `M${v} ${Math.round(T(e)) + .5}H${b}` }), k("text", {
+						x: v - 6,
+						y: T(e) + 4,
 						"text-anchor": "end",
-						children: P(e, i)
+						children: P(e, r)
 					})]
 				}, e)),
-				n.map(({ tick: e, isProvisional: n }, i) => t("g", {
-					class: `slot ${n ? "provisional" : ""}`,
-					onPointerEnter: () => u(i),
+				t.map(({ tick: e, isProvisional: t }, r) => k("g", {
+					class: `slot ${t ? "provisional" : ""}`,
+					onPointerEnter: () => c(r),
 					children: [
-						t(ta, {
-							href: r[0]?.cells[i]?.href,
-							children: t("rect", {
+						k(ra, {
+							href: n[0]?.cells[r]?.href,
+							children: k("rect", {
 								class: "band",
-								x: T(i) - w / 2,
-								y: U.top,
-								width: w,
-								height: C - U.top
+								x: w(r) - S / 2,
+								y: V.top,
+								width: S,
+								height: x - V.top
 							})
 						}),
-						m.map((e, t) => ne(e, t, i)),
-						i % te === 0 && t("text", {
-							x: T(i),
+						p.map((e, t) => te(e, t, r)),
+						r % E === 0 && k("text", {
+							x: w(r),
 							y: 179,
 							"text-anchor": "middle",
 							children: e
 						})
 					]
-				}, i)),
-				a != null && t("g", {
+				}, r)),
+				i != null && k("g", {
 					class: "trace target",
-					children: t("path", { d: `M${x} ${E(a)}H${S}` })
+					children: k("path", { d: `M${v} ${T(i)}H${b}` })
 				}),
-				[...h].reverse().map(re)
+				[...m].reverse().map(ne)
 			]
 		})
 	});
 }
-function ta({ href: e, children: n }) {
-	return t("g", {
+function ra({ href: e, children: t }) {
+	return k("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
-		children: n
+		children: t
 	});
 }
 // src/reports/charts/Breakdown.tsx
-var na = (e) => e.reduce((e, t) => e + t, 0);
-function ra(e, t) {
+var ia = (e) => e.reduce((e, t) => e + t, 0);
+function aa(e, t) {
 	let n = t ? e / t : null;
 	return {
 		value: n,
 		text: N(n, "ratio")
 	};
 }
-function ia({ view: e, metric: n, half: r }) {
-	if (n === "wait_histogram") return t(aa, { view: e });
-	let { title: i, definition: a } = e.column(n), o = Object.entries(e.data.total.breakdowns[n] ?? {}), s = na(o.map(([, e]) => e));
-	o.sort(([e, t], [r, i]) => n === "survey_scores" && Number(r) - Number(e) || i - t);
-	let c = o.map(([t, r]) => {
-		let i = tr(t);
+function oa({ view: e, metric: t, half: n }) {
+	if (t === "wait_histogram") return k(sa, { view: e });
+	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = ia(a.map(([, e]) => e));
+	a.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
+	let s = a.map(([n, r]) => {
+		let i = tr(n);
 		return {
-			key: t,
+			key: n,
 			name: i,
-			cells: [e.part(n, t, i), ra(r, s)]
+			cells: [e.part(t, n, i), aa(r, o)]
 		};
-	}), l = [{
-		key: n,
-		title: j(e.kind(n) === "duration" ? "table.duration" : "table.count")
+	}), c = [{
+		key: t,
+		title: j(e.kind(t) === "duration" ? "table.duration" : "table.count")
 	}, {
 		key: "share",
 		title: j("table.share")
 	}];
-	return t(z, {
-		title: i,
-		definition: a,
-		half: r,
-		children: c.length ? t(ur, {
-			label: i,
-			name: j(`part.${n}`),
-			columns: l,
-			rows: c,
+	return k(sr, {
+		title: r,
+		definition: i,
+		half: n,
+		children: s.length ? k(ei, {
+			label: r,
+			name: j(`part.${t}`),
+			columns: c,
+			rows: s,
 			bars: !0
-		}) : t("p", { children: j("table.empty") })
+		}) : k("p", { children: j("table.empty") })
 	});
 }
-function aa({ view: e }) {
-	let { key: n, title: r, definition: i } = e.column("wait_histogram"), a = (e) => N(Number(e) * 1e3, "duration"), o = [...H, "longer"].map((t, n) => {
-		let [r, i] = [H[n - 1], H[n]], o = i ? "≤" : ">", s = Number(i ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && i ? `${a(r)} – ${a(i)}` : `${o} ${a(i ?? r)}`;
+function sa({ view: e }) {
+	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...B, "longer"].map((t, n) => {
+		let [r, a] = [B[n - 1], B[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
 		return {
 			name: l,
 			tick: c,
 			cell: e.part("wait_histogram", t, l)
 		};
-	}), s = o.map(({ cell: e }) => e.value ?? 0), c = s.map((e, t) => ra(na(s.slice(0, t + 1)), na(s)));
-	return t(ci, {
+	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => aa(ia(o.slice(0, t + 1)), ia(o)));
+	return k(ui, {
 		half: !0,
-		title: r,
-		definition: i,
+		title: n,
+		definition: r,
 		axis: j("part.wait_histogram"),
-		slots: o,
+		slots: a,
 		kind: "count",
 		strides: [1],
 		labelWidth: 37,
 		series: [{
-			key: n,
+			key: t,
 			title: j("metric.answered"),
 			mark: "bar",
 			color: "first",
-			cells: o.map(({ cell: e }) => e)
+			cells: a.map(({ cell: e }) => e)
 		}, {
 			key: "cumulative",
 			title: j("chart.cumulative"),
 			mark: "none",
 			color: "",
-			cells: c
+			cells: s
 		}]
 	});
 }
 // src/reports/logic/calendar.ts
-var oa = 6e4, W = 864e5, G = (e) => new Date(`${e}T00:00:00Z`), sa = (e) => new Date(e).toISOString().slice(0, 10), ca = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+G(e)) && sa(+G(e)) === e, K = (e, t) => sa(+G(e) + t * W), q = (e, t) => (+G(t) - G(e)) / W + 1, la = (e) => K(e, -((G(e).getUTCDay() + 6) % 7));
-function J(e, t = 0) {
-	let n = G(e);
-	return sa(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
+var ca = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), la = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, ua = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
+function q(e, t = 0) {
+	let n = U(e);
+	return W(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
 }
-var ua = (e) => K(J(e, 1), -1), da = new Map();
-function eo(e) {
+var da = (e) => G(q(e, 1), -1), eo = new Map();
+function to(e) {
 	let t = "numeric", n = {
 		year: t,
 		month: t,
 		day: t,
 		hour: t,
 		minute: t
-	}, r = da.get(e) ?? new Intl.DateTimeFormat("en-US", {
+	}, r = eo.get(e) ?? new Intl.DateTimeFormat("en-US", {
 		timeZone: e,
 		hourCycle: "h23",
 		...n
 	});
-	return da.set(e, r), r;
+	return eo.set(e, r), r;
 }
-function to(e) {
+function no(e) {
 	try {
-		return eo(e), /^[a-z]/i.test(e);
+		return to(e), /^[a-z]/i.test(e);
 	} catch {
 		return !1;
 	}
 }
-function no(e, t) {
-	let n = eo(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
+function ro(e, t) {
+	let n = to(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
 	return Date.UTC(r("year"), r("month") - 1, r("day"), r("hour"), r("minute"));
 }
-function ro(e, t) {
-	let n = no(e, t);
+function io(e, t) {
+	let n = ro(e, t);
 	return {
-		date: sa(n),
-		minutes: n % W / oa
+		date: W(n),
+		minutes: n % H / ca
 	};
 }
-function io(e, t, n) {
-	let r = +G(e) + t * oa, i = (e) => r - (no(e, n) - e), a = i(r - W);
-	return [a, i(r + W)].find((e) => no(e, n) === r) ?? a;
+function ao(e, t, n) {
+	let r = +U(e) + t * ca, i = (e) => r - (ro(e, n) - e), a = i(r - H);
+	return [a, i(r + H)].find((e) => ro(e, n) === r) ?? a;
 }
-var ao = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, oo = 1100, Y = (e) => (t) => ({
-	from: K(t, 1 - e),
+var oo = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, so = 1100, J = (e) => (t) => ({
+	from: G(t, 1 - e),
 	to: t,
 	back: { days: e }
-}), so = {
-	today: Y(1),
-	yesterday: (e) => Y(1)(K(e, -1)),
-	"7d": Y(7),
-	"30d": Y(30),
-	"90d": Y(90),
+}), co = {
+	today: J(1),
+	yesterday: (e) => J(1)(G(e, -1)),
+	"7d": J(7),
+	"30d": J(30),
+	"90d": J(90),
 	week: (e) => ({
-		from: la(e),
+		from: ua(e),
 		to: e,
 		back: { days: 7 }
 	}),
-	last_week: (e) => Y(7)(K(la(e), -1)),
+	last_week: (e) => J(7)(G(ua(e), -1)),
 	month: (e) => ({
-		from: J(e),
+		from: q(e),
 		to: e,
 		back: { months: 1 }
 	}),
-	last_month: (e) => uo(J(e, -1), K(J(e), -1)),
+	last_month: (e) => es(q(e, -1), G(q(e), -1)),
 	year: (e) => ({
 		from: `${e.slice(0, 4)}-01-01`,
 		to: e,
 		back: { months: 12 }
 	})
-}, co = Object.keys(so), lo = (e, t) => so[e](t);
-function uo(e, t) {
-	let n = q(e, t);
+}, lo = Object.keys(co), uo = (e, t) => co[e](t);
+function es(e, t) {
+	let n = K(e, t);
 	return {
 		from: e,
 		to: t,
-		back: e === J(e) && t === ua(t) ? { months: Math.round(n / 30.44) } : { days: n }
+		back: e === q(e) && t === da(t) ? { months: Math.round(n / 30.44) } : { days: n }
 	};
 }
-function es(e, t) {
-	return "days" in t ? K(e, -t.days) : K(J(e, -t.months), Number(e.slice(8)) - 1);
+function ts(e, t) {
+	return "days" in t ? G(e, -t.days) : G(q(e, -t.months), Number(e.slice(8)) - 1);
 }
-function ts({ from: e, to: t, back: n }, r, i) {
-	let { date: a, minutes: o } = ro(r, i);
+function ns({ from: e, to: t, back: n }, r, i) {
+	let { date: a, minutes: o } = io(r, i);
 	if (a < e) return null;
 	let s = {
-		from: es(e, n),
-		to: K(e, -1)
-	}, c = es(a, n);
+		from: ts(e, n),
+		to: G(e, -1)
+	}, c = ts(a, n);
 	if (a > t || c > s.to) return s;
-	let l = io(c, Math.max(15, Math.round(o / 15) * 15), i);
+	let l = ao(c, Math.max(15, Math.round(o / 15) * 15), i);
 	return {
-		from: ao(io(s.from, 0, i)),
-		to: ao(l)
+		from: oo(ao(s.from, 0, i)),
+		to: oo(l)
 	};
 }
-var ns = [
+var rs = [
 	"15m",
 	"hour",
 	"day",
 	"week",
 	"month"
-], rs = {
+], is = {
 	"15m": [
 		1,
 		0,
@@ -1182,78 +1182,78 @@ var ns = [
 	week: [
 		8,
 		366,
-		oo
+		so
 	],
 	month: [
 		32,
-		oo,
-		oo
+		so,
+		so
 	]
 };
-function is({ from: e, to: t }) {
-	let n = q(e, t);
-	return ns.filter((e) => n >= rs[e][0] && n <= rs[e][2]);
+function as({ from: e, to: t }) {
+	let n = K(e, t);
+	return rs.filter((e) => n >= is[e][0] && n <= is[e][2]);
 }
-var as = ({ from: e, to: t }) => ns.find((n) => q(e, t) <= rs[n][1]) ?? "month", os = 9e5, ss = (e, t, n) => e <= n && t > n - os, X = (e, t) => e.find((e) => e === t) ?? e[0], cs = (e) => V[e].tiles.includes("service_level");
-function ls({ from: e, to: t }) {
-	return !ca(e) || !ca(t) ? "dates" : t < e ? "reversed" : q(e, t) > 1100 ? "long" : null;
+var os = ({ from: e, to: t }) => rs.find((n) => K(e, t) <= is[n][1]) ?? "month", ss = 9e5, cs = (e, t, n) => e <= n && t > n - ss, Y = (e, t) => e.find((e) => e === t) ?? e[0], ls = (e) => z[e].tiles.includes("service_level");
+function us({ from: e, to: t }) {
+	return !la(e) || !la(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
 }
-function us(e, t) {
-	let n = X(ti(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = ro(t.now, to(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : X(["7d", ...co], e.range), c = {
+function ds(e, t) {
+	let n = Y(ri(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = io(t.now, no(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : Y(["7d", ...lo], e.range), c = {
 		from: a ?? i,
 		to: o,
 		back: { days: 1 }
-	}, l = a ? ls(c) : null, u = s === "custom" ? l ? c : uo(c.from, o) : lo(s, i), d = V[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
+	}, l = a ? us(c) : null, u = s === "custom" ? l ? c : es(c.from, o) : uo(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
 	return {
 		tab: n,
 		preset: s,
 		range: u,
 		zone: r,
-		step: X([as(u), ...is(u)], e.step),
-		group: X(t.isSupervisor ? V[n].groups : ["agent", ...V[n].groups], e.by),
-		time: X(["clock", "business"], e.time),
-		threshold: cs(n) ? X(["", ...H], e.service_level) : "",
+		step: Y([os(u), ...as(u)], e.step),
+		group: Y(t.isSupervisor ? z[n].groups : ["agent", ...z[n].groups], e.by),
+		time: Y(["clock", "business"], e.time),
+		threshold: ls(n) ? Y(["", ...B], e.service_level) : "",
 		filters: Object.fromEntries(d.map((t) => [t, e[t]])),
-		error: to(r) ? l : "zone"
+		error: no(r) ? l : "zone"
 	};
 }
-var ds = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
+var ec = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 	from: e.from,
 	to: e.to,
 	zone: t,
 	time: n,
 	service_level: Number(r) || void 0,
 	...i
-}), ec = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
+}), tc = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
 // src/reports/parts/controls.tsx
-function Z({ label: e, value: n, options: r, onChange: i, isActive: a }) {
-	return t("select", {
-		class: `field ${a ? "active" : ""}`,
+function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
+	return k("select", {
+		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
-		value: n,
-		onChange: ({ currentTarget: e }) => i(e.value),
-		children: r.map(([e, n]) => t("option", {
+		value: t,
+		onChange: ({ currentTarget: e }) => r(e.value),
+		children: n.map(([e, t]) => k("option", {
 			value: e,
-			children: n
+			children: t
 		}, e))
 	});
 }
-function tc({ label: e, value: n, options: r, onChange: i }) {
-	let a = _();
-	return t("fieldset", {
+function nc({ label: e, value: t, options: n, onChange: i }) {
+	let a = r();
+	return k("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: r.map(([e, r]) => t("label", { children: [t("input", {
+		children: n.map(([e, n]) => k("label", { children: [k("input", {
 			type: "radio",
 			name: a,
-			checked: e === n,
+			checked: e === t,
 			onChange: () => i(e)
-		}), r] }, e))
+		}), n] }, e))
 	});
 }
 // src/reports/charts/HeatMap.tsx
-var nc = [
+var rc = [
 	1,
 	2,
 	3,
@@ -1261,67 +1261,67 @@ var nc = [
 	5,
 	6,
 	7
-], rc = Array.from({ length: 24 }, (e, t) => t);
-function ic({ view: e, metrics: n }) {
-	let r = X(n, D.value.heat), i = e.kind(r), a = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: n }) => {
-		let a = n[r] ?? null;
-		return a === null || a === 0 && i === "count" ? [] : {
+], ic = Array.from({ length: 24 }, (e, t) => t);
+function ac({ view: e, metrics: t }) {
+	let n = Y(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
+		let a = i[n] ?? null;
+		return a === null || a === 0 && r === "count" ? [] : {
 			weekday: e,
 			hour: t,
 			value: a
 		};
-	}), o = r === "service_level", s = (e) => o ? 1 - e : e, [c] = [...a].sort((e, t) => s(t.value) - s(e.value)), l = o ? e.target : null, u = (e, n) => {
-		let r = a.find((t) => t.weekday === e && t.hour === n)?.value;
-		if (r === void 0 || !c) return t("td", { class: "shade-0" }, n);
-		let o = ue(r, l);
-		return t("td", {
-			class: o || `shade-${l === null ? oi(s(r), s(c.value)) : 0}`,
-			children: [P(r, i), o && t("span", {
+	}), a = n === "service_level", o = (e) => a ? 1 - e : e, [s] = [...i].sort((e, t) => o(t.value) - o(e.value)), c = a ? e.target : null, l = (e, t) => {
+		let n = i.find((n) => n.weekday === e && n.hour === t)?.value;
+		if (n === void 0 || !s) return k("td", { class: "shade-0" }, t);
+		let a = le(n, c);
+		return k("td", {
+			class: a || `shade-${c === null ? ci(o(n), o(s.value)) : 0}`,
+			children: [P(n, r), a && k("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})]
-		}, n);
-	}, d = c && {
-		value: P(c.value, i),
-		day: un(c.weekday),
-		hour: c.hour
-	}, f = [d && j(o ? "heat.low" : "heat.peak", d), l && j("target.is", { target: P(l, i) })], p = n.map((e) => [e, j(`metric.${e}`)]);
-	return t(z, {
+		}, t);
+	}, u = s && {
+		value: P(s.value, r),
+		day: un(s.weekday),
+		hour: s.hour
+	}, d = [u && j(a ? "heat.low" : "heat.peak", u), c && j("target.is", { target: P(c, r) })], f = t.map((e) => [e, j(`metric.${e}`)]);
+	return k(sr, {
 		title: j("heat.title"),
-		definition: e.column(r).definition,
-		note: f.filter(Boolean).join(" · "),
-		controls: t(Z, {
+		definition: e.column(n).definition,
+		note: d.filter(Boolean).join(" · "),
+		controls: k(X, {
 			label: j("heat.metric"),
-			value: r,
-			options: p,
-			onChange: (e) => k({ heat: e })
+			value: n,
+			options: f,
+			onChange: (e) => A({ heat: e })
 		}),
-		children: t("div", {
+		children: k("div", {
 			class: "scroller",
 			role: "group",
 			"aria-label": j("heat.title"),
 			tabIndex: 0,
-			children: t("table", {
+			children: k("table", {
 				class: "heat-map",
-				children: [t("thead", { children: t("tr", { children: [t("th", {
+				children: [k("thead", { children: k("tr", { children: [k("th", {
 					scope: "col",
-					children: t("span", {
+					children: k("span", {
 						class: "unseen",
 						children: j("heat.day")
 					})
-				}), rc.map((e) => t("th", {
+				}), ic.map((e) => k("th", {
 					scope: "col",
 					children: String(e).padStart(2, "0")
-				}, e))] }) }), t("tbody", { children: nc.map((e) => t("tr", { children: [t("th", {
+				}, e))] }) }), k("tbody", { children: rc.map((e) => k("tr", { children: [k("th", {
 					scope: "row",
 					children: un(e)
-				}), rc.map((t) => u(e, t))] }, e)) })]
+				}), ic.map((t) => l(e, t))] }, e)) })]
 			})
 		})
 	});
 }
 // src/reports/charts/Trends.tsx
-var ac = {
+var oc = {
 	"15m": [
 		4,
 		8,
@@ -1352,152 +1352,152 @@ var ac = {
 		6,
 		12
 	]
-}, oc = [
+}, sc = [
 	"first",
 	"second",
 	"third"
-], sc = {
+], cc = {
 	value: null,
 	text: "–"
-}, cc = (e) => (e?.rows ?? []).map((e) => ({
+}, lc = (e) => (e?.rows ?? []).map((e) => ({
 	row: e,
 	start: Date.parse(e.start ?? ""),
 	end: Date.parse(e.end ?? "")
 }));
-function lc(e, t, n) {
-	let r = cc(n);
+function uc(e, t, n) {
+	let r = lc(n);
 	return e.data.series.rows.map((n, i) => {
 		let a = r[i];
-		return !a || a.start > e.data.now ? sc : e.cell(t, a.row, {
-			from: ao(a.start),
-			to: ao(a.end)
+		return !a || a.start > e.data.now ? cc : e.cell(t, a.row, {
+			from: oo(a.start),
+			to: oo(a.end)
 		});
 	});
 }
-function uc({ view: e, ...n }) {
-	let { selection: r, series: i, now: a } = e.data, { step: o, zone: s, range: c } = r, l = cc(i).map(({ start: e, end: t }) => ({
-		name: cn(e, t, o, s),
-		tick: ln(e, o, s, c.from === c.to),
-		isProvisional: ss(e, t, a)
+function dc({ view: e, ...t }) {
+	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = lc(r).map(({ start: e, end: t }) => ({
+		name: cn(e, t, a, o),
+		tick: ln(e, a, o, s.from === s.to),
+		isProvisional: cs(e, t, i)
 	}));
-	return t(ci, {
+	return k(ui, {
 		half: !0,
-		slots: l,
-		strides: ac[o],
+		slots: c,
+		strides: oc[a],
 		axis: j("step"),
-		...n
+		...t
 	});
 }
-function dc({ view: e }) {
-	let { range: n, step: r } = e.data.selection, i = is(n), a = i.map((e) => [e, j(`step.${e}`)]), o = X([r, ...i], D.value.step);
-	return t(Z, {
+function el({ view: e }) {
+	let { range: t, step: n } = e.data.selection, r = as(t), i = r.map((e) => [e, j(`step.${e}`)]), a = Y([n, ...r], O.value.step);
+	return k(X, {
 		label: j("step"),
-		value: o,
-		options: a,
-		onChange: (e) => k({ step: e })
+		value: a,
+		options: i,
+		onChange: (e) => A({ step: e })
 	});
 }
-function el({ view: e, volume: { title: n, bars: r, more: i = [] } }) {
-	let a = [...r, ...i].map((t, n) => ({
+function tl({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
+	let i = [...n, ...r].map((t, r) => ({
 		...e.column(t),
-		mark: r.includes(t) ? "bar" : "none",
-		color: oc[n] ?? "",
-		cells: lc(e, t, e.data.series)
+		mark: n.includes(t) ? "bar" : "none",
+		color: sc[r] ?? "",
+		cells: uc(e, t, e.data.series)
 	}));
-	return t(uc, {
+	return k(dc, {
 		view: e,
-		title: j(n),
-		series: a,
-		kind: e.kind(X(r, "")),
-		controls: t(dc, { view: e })
+		title: j(t),
+		series: i,
+		kind: e.kind(Y(n, "")),
+		controls: k(el, { view: e })
 	});
 }
-function tl({ view: e }) {
-	let { trends: n, volume: r } = e.tab, i = X(n, D.value.trend), a = [{
-		...e.column(i),
+function nl({ view: e }) {
+	let { trends: t, volume: n } = e.tab, r = Y(t, O.value.trend), i = [{
+		...e.column(r),
 		mark: "line",
 		color: "current",
-		cells: lc(e, i, e.data.series)
-	}], o = lc(e, i, e.data.previousSeries).map((e) => ({
+		cells: uc(e, r, e.data.series)
+	}], a = uc(e, r, e.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
-	o.some(({ value: e }) => e) && a.push({
+	a.some(({ value: e }) => e) && i.push({
 		key: "previous",
 		title: j("chart.previous"),
 		mark: "line",
 		color: "previous",
-		cells: o
+		cells: a
 	});
-	let s = n.map((e) => [e, j(`metric.${e}`)]);
-	return t(uc, {
+	let o = t.map((e) => [e, j(`metric.${e}`)]);
+	return k(dc, {
 		view: e,
 		title: j("chart.trend"),
-		series: a,
-		kind: e.kind(i),
-		target: i === "service_level" ? e.target : null,
-		controls: t(l, { children: [t(Z, {
+		series: i,
+		kind: e.kind(r),
+		target: r === "service_level" ? e.target : null,
+		controls: k(s, { children: [k(X, {
 			label: j("chart.metric"),
-			value: i,
-			options: s,
-			onChange: (e) => k({ trend: e })
-		}), !r && t(dc, { view: e })] })
+			value: r,
+			options: o,
+			onChange: (e) => A({ trend: e })
+		}), !n && k(el, { view: e })] })
 	});
 }
 // src/reports/parts/GroupTable.tsx
-var Q = "target";
-function nl({ view: e, layout: n, half: r }) {
-	let { selection: i, table: a } = e.data, { group: o } = i, { groups: s, filters: c } = e.tab, l = j(o === "tag" ? "table.tagged" : n.title), u = n.columns.filter((e) => e !== "turned_away" || o !== "queue"), d = a.rows.some((t) => e.targetOf(t) !== null), f = u.flatMap((e) => e === "service_level" && d ? [e, Q] : [e]), p = a.rows.filter((e) => u.some((t) => e.metrics[t])).map((t) => {
-		let { id: n = "" } = t, r = c.includes(o) && a.rows.length > 1;
+var Z = "target";
+function rl({ view: e, layout: t, half: n }) {
+	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Z] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
+		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? A(n, t.name) : rr(o, n),
-			href: r ? `?${ec({
-				...D.value,
-				[o]: n
+			name: t.name ? D(n, t.name) : rr(a, n),
+			href: r ? `?${tc({
+				...O.value,
+				[a]: n
 			})}` : void 0,
-			cells: f.map((r) => r === Q ? il(e, t) : e.cell(r, t, rl(e, n), e.targetOf(t)))
+			cells: d.map((r) => r === Z ? al(e, t) : e.cell(r, t, il(e, n), e.targetOf(t)))
 		};
-	}), m = f.map((t) => t === Q ? {
+	}), p = d.map((t) => t === Z ? {
 		value: null,
 		text: ""
-	} : e.cell(t, a.total, { of: o })), h = [...f, or].flatMap((e) => [`-${e}`, e]), g = n === e.tab.tables[0] ? "sort" : "sort2", _ = n.title === "table.time" && [
+	} : e.cell(t, i.total, { of: a })), m = [...d, cr].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in i.filters), v = !e.tab.tilesFromTable && !i.filters[o], y = [(o === "tag" || o === "missed_deadline") && j("table.overlap"), v && (o === "queue" || o === "agent" || o === "tag") && j(`table.without.${o}`)];
-	return t(z, {
-		title: l,
-		half: r,
-		note: y.filter(Boolean).join(" "),
-		controls: s.length > 1 && t(tc, {
+	].some((e) => e in r.filters), _ = !e.tab.tilesFromTable && !r.filters[a], v = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), _ && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
+	return k(sr, {
+		title: c,
+		half: n,
+		note: v.filter(Boolean).join(" "),
+		controls: o.length > 1 && k(nc, {
 			label: j("by"),
-			value: X([o, ...s], D.value.by),
-			options: s.map((e) => [e, j(`one.${e}`)]),
-			onChange: (e) => k({ by: e })
+			value: Y([a, ...o], O.value.by),
+			options: o.map((e) => [e, j(`one.${e}`)]),
+			onChange: (e) => A({ by: e })
 		}),
-		children: p.length ? t(ur, {
-			label: l,
-			name: j(`one.${o}`),
-			columns: f.map((t) => t === Q ? {
+		children: f.length ? k(ei, {
+			label: c,
+			name: j(`one.${a}`),
+			columns: d.map((t) => t === Z ? {
 				key: t,
-				title: j(Q)
+				title: j(Z)
 			} : e.column(t)),
-			rows: p,
-			total: p.length > 1 ? m : void 0,
+			rows: f,
+			total: f.length > 1 ? p : void 0,
 			sort: {
-				order: X(h, D.value[g]),
-				onOrder: (e) => k({ [g]: e })
+				order: Y(m, O.value[h]),
+				onOrder: (e) => A({ [h]: e })
 			},
-			bars: n.bars
-		}) : t("p", { children: j(_ ? "table.noTime" : "table.empty") })
+			bars: t.bars
+		}) : k("p", { children: j(g ? "table.noTime" : "table.empty") })
 	});
 }
-function rl({ data: { selection: e } }, t) {
+function il({ data: { selection: e } }, t) {
 	let n = e.group === "tag" ? e.filters.tag?.split(",") ?? [] : [];
 	return { [e.group]: [...new Set([...n, t])].join() };
 }
-function il(e, t) {
+function al(e, t) {
 	let n = e.targetOf(t);
 	if (n === null) return {
 		value: n,
@@ -1513,184 +1513,184 @@ function il(e, t) {
 	};
 }
 // src/reports/parts/Tiles.tsx
-function al({ view: e }) {
-	return t("dl", {
+function ol({ view: e }) {
+	return k("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((n) => t(ol, {
+		children: e.tab.tiles.map((t) => k(sl, {
 			view: e,
-			metric: n
-		}, n))
+			metric: t
+		}, t))
 	});
 }
-function ol({ view: e, metric: n }) {
-	let { title: r, definition: i } = e.column(n), a = e.cell(n, e.data.total, e.totalScope), o = e.kind(n), s = n === "service_level" && e.target !== null && P(e.target, o);
-	return t("div", {
-		class: a.heat,
-		"data-metric": n,
+function sl({ view: e, metric: t }) {
+	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && P(e.target, a);
+	return k("div", {
+		class: i.heat,
+		"data-metric": t,
 		children: [
-			t("dt", { children: t(R, {
-				definition: i,
-				children: r
+			k("dt", { children: k(or, {
+				definition: r,
+				children: n
 			}) }),
-			t("dd", {
+			k("dd", {
 				class: "big",
-				children: [t(lr, { cell: a }), o === "duration" && a.value !== null && t("small", { children: [" ", a.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [k(dr, { cell: i }), a === "duration" && i.value !== null && k("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			t("dd", { children: t(sl, {
-				current: a.value,
-				previous: e.data.previousTotal?.metrics[n] ?? null,
-				kind: o
+			k("dd", { children: k(cl, {
+				current: i.value,
+				previous: e.data.previousTotal?.metrics[t] ?? null,
+				kind: a
 			}) }),
-			s && t("dd", { children: j(a.heat ? "target.below" : "target.is", { target: s }) })
+			o && k("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
 		]
 	});
 }
-function sl({ current: e, previous: n, kind: r }) {
-	if (n === null || n === 0 && r === "count" && e !== 0) return t(l, { children: j("change.none") });
-	let { direction: i, amount: a = "", isPoints: o } = an(e, n, r) ?? {};
-	return i === "same" ? t(l, { children: j("change.same") }) : t(l, { children: [
-		i && t("b", { children: [
-			t("span", {
+function cl({ current: e, previous: t, kind: n }) {
+	if (t === null || t === 0 && n === "count" && e !== 0) return k(s, { children: j("change.none") });
+	let { direction: r, amount: i = "", isPoints: a } = an(e, t, n) ?? {};
+	return r === "same" ? k(s, { children: j("change.same") }) : k(s, { children: [
+		r && k("b", { children: [
+			k("span", {
 				"aria-hidden": "true",
-				children: i === "up" ? "↑" : "↓"
+				children: r === "up" ? "↑" : "↓"
 			}),
-			t("span", {
+			k("span", {
 				class: "unseen",
-				children: j(`change.${i}`)
+				children: j(`change.${r}`)
 			}),
 			" ",
-			o ? j("change.points", { amount: a }) : a
+			a ? j("change.points", { amount: i }) : i
 		] }),
 		" ",
-		j("change.from", { value: N(n, r) })
+		j("change.from", { value: N(t, n) })
 	] });
 }
 // src/reports/Body.tsx
-var cl = 9e5;
-function ll({ view: e, isBusy: n }) {
-	let { data: r, tab: i } = e, a = !i.activity.some((e) => r.total.metrics[e]);
-	return t("div", {
+var ll = 9e5;
+function ul({ view: e, isBusy: t }) {
+	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
+	return k("div", {
 		class: "report-body",
-		"aria-busy": n,
-		children: [t(dl, { data: r }), a ? t(eu, {
+		"aria-busy": t,
+		children: [k(eu, { data: n }), i ? k(Q, {
 			title: j("empty.title"),
-			text: j(r.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : t(ul, { view: e }, r.selection.tab)]
+			text: j(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
+		}) : k(dl, { view: e }, n.selection.tab)]
 	});
 }
-function ul({ view: e }) {
-	let { volume: n, trends: r, heatMap: i, tables: a, breakdowns: o } = e.tab, s = r.length && !n ? 1 : 0, c = o.slice(s), u = e.data.selection.tab === "satisfaction";
-	return t(l, { children: [
-		t(al, { view: e }),
-		n && t(el, {
+function dl({ view: e }) {
+	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, c = a.slice(o), l = e.data.selection.tab === "satisfaction";
+	return k(s, { children: [
+		k(ol, { view: e }),
+		t && k(tl, {
 			view: e,
-			volume: n
+			volume: t
 		}),
-		r.length > 0 && t(tl, { view: e }),
-		o.slice(0, s).map((n) => t(ia, {
+		n.length > 0 && k(nl, { view: e }),
+		a.slice(0, o).map((t) => k(oa, {
 			view: e,
-			metric: n,
+			metric: t,
 			half: !0
-		}, n)),
-		i && t(ic, {
+		}, t)),
+		r && k(ac, {
 			view: e,
-			metrics: i
+			metrics: r
 		}),
-		a.map((n) => t(nl, {
+		i.map((t) => k(rl, {
 			view: e,
-			layout: n,
-			half: u
-		}, n.title)),
-		c.map((n) => t(ia, {
+			layout: t,
+			half: l
+		}, t.title)),
+		c.map((t) => k(oa, {
 			view: e,
-			metric: n,
-			half: u || c.length > 1
-		}, n))
+			metric: t,
+			half: l || c.length > 1
+		}, t))
 	] });
 }
-function dl({ data: { selection: e, previous: n, series: r, now: i } }) {
-	let { range: a, zone: o } = e, s = on(a, o), c = r.as_of ? Date.parse(r.as_of) : null, u = c === null ? "" : sn(c, o), d = Date.parse(r.to), f = c !== null && c < d && i - c > cl;
-	return t(l, { children: [
-		t("p", {
+function eu({ data: { selection: e, previous: t, series: n, now: r } }) {
+	let { range: i, zone: a } = e, o = on(i, a), c = n.as_of ? Date.parse(n.as_of) : null, l = c === null ? "" : sn(c, a), u = Date.parse(n.to), d = c !== null && c < u && r - c > ll;
+	return k(s, { children: [
+		k("p", {
 			class: "report-period soft small-text",
-			children: [t("span", { children: n ? j("period.compared", {
-				period: s,
-				previous: on(n, o)
-			}) : s }), t("span", { children: [
-				u && j("period.asOf", { time: u }),
+			children: [k("span", { children: t ? j("period.compared", {
+				period: o,
+				previous: on(t, a)
+			}) : o }), k("span", { children: [
+				l && j("period.asOf", { time: l }),
 				" ",
-				ss(Date.parse(r.from), d, i) && j("period.provisional")
+				cs(Date.parse(n.from), u, r) && j("period.provisional")
 			] })]
 		}),
-		r.backfilling && t("p", {
+		n.backfilling && k("p", {
 			class: "report-notice",
 			children: j("backfilling")
 		}),
-		f && t("p", {
+		d && k("p", {
 			class: "report-notice",
-			children: j("delayed", { time: u })
+			children: j("delayed", { time: l })
 		})
 	] });
 }
-function eu({ title: e, text: n, children: r }) {
-	return t("div", {
+function Q({ title: e, text: t, children: n }) {
+	return k("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			t("h2", { children: e }),
-			t("p", { children: n }),
-			r
+			k("h2", { children: e }),
+			k("p", { children: t }),
+			n
 		]
 	});
 }
 // src/reports/load.ts
 var tu = 6e4;
 async function nu(e, t) {
-	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: f, tilesFromTable: p } = V[e.tab], m = ts(n, t, r), h = (t, n) => {
+	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: l, trends: u, tables: d, breakdowns: f, heatMap: p, tilesFromTable: m } = z[e.tab], h = ns(n, t, r), g = (t, n) => {
 		let r = {
-			...ds(e),
+			...ec(e),
 			...n,
 			metrics: [...new Set(t)].join()
 		};
-		return tt("GET /v1/statistics", {
+		return c("GET /v1/statistics", {
 			query: r,
 			timeoutMs: tu
 		});
-	}, g = [
+	}, _ = [
 		...o,
 		...s,
-		...d
-	], _ = [
-		...l,
-		...c?.bars ?? [],
-		...c?.more ?? []
-	], v = u.length ? { of: a } : {
+		...f
+	], v = [
+		...u,
+		...l?.bars ?? [],
+		...l?.more ?? []
+	], y = d.length ? { of: a } : {
 		of: a,
 		service: "",
 		channel: ""
-	}, [y, b, x, S, C] = await Promise.all([
-		h([...g, ...u.flatMap(({ columns: e }) => e)], v),
-		h([...g, ..._], { step: i }),
-		m ? h([...o, ...l], {
-			...m,
+	}, [ee, b, x, S, C] = await Promise.all([
+		g([..._, ...d.flatMap(({ columns: e }) => e)], y),
+		g([..._, ...v], { step: i }),
+		h ? g([...o, ...u], {
+			...h,
 			step: i
 		}) : null,
-		m && p ? h(o, {
-			...m,
+		h && m ? g(o, {
+			...h,
 			of: a
 		}) : null,
-		f ? h(f, { step: "weekday_hour" }) : null
-	]), [w, ee] = p ? [y.total, S?.total] : [b.total, x?.total];
+		p ? g(p, { step: "weekday_hour" }) : null
+	]), [w, T] = m ? [ee.total, S?.total] : [b.total, x?.total];
 	return {
 		selection: e,
 		now: t,
-		previous: m,
-		table: y,
+		previous: h,
+		table: ee,
 		series: b,
 		previousSeries: x,
 		weekdays: C,
 		total: w,
-		previousTotal: ee
+		previousTotal: T
 	};
 }
 // src/reports/parts/Downloads.tsx
@@ -1704,145 +1704,145 @@ var ru = [
 	parquet: "Parquet"
 };
 async function au(e, t) {
-	let n = () => Promise.reject(new at(0)), r = { Authorization: `Bearer ${C.peek()?.token}` }, i = await fetch(new URL(e, nt), { headers: r }).catch(n);
-	if (!i.ok) throw new at(i.status, await i.json().catch(() => null));
+	let n = () => Promise.reject(new ue(0)), r = { Authorization: `Bearer ${w.peek()?.token}` }, i = await fetch(new URL(e, ne), { headers: r }).catch(n);
+	if (!i.ok) throw new ue(i.status, await i.json().catch(() => null));
 	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
 		href: a,
 		download: t
 	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
-function ou({ selection: e, run: n }) {
-	let { range: r, zone: i, group: a, step: o, filters: s } = e, c = (e, i, a, o) => t("div", {
+function ou({ selection: e, run: t }) {
+	let { range: n, zone: r, group: i, step: a, filters: o } = e, s = (e, r, i, a) => k("div", {
 		class: "row",
-		children: [t("span", {
+		children: [k("span", {
 			class: "grow",
 			children: e
-		}), Object.entries(iu).map(([s, c]) => {
-			let l = `${a}?${ec({
-				...o,
-				format: s,
-				bom: s === "csv" ? "true" : ""
-			})}`, u = () => au(l, `${i}_${r.from}_${r.to}.${s}`);
-			return t(f, {
+		}), Object.entries(iu).map(([o, s]) => {
+			let c = `${i}?${tc({
+				...a,
+				format: o,
+				bom: o === "csv" ? "true" : ""
+			})}`, l = () => au(c, `${r}_${n.from}_${n.to}.${o}`);
+			return k(h, {
 				small: !0,
-				"aria-label": `${e}: ${c}`,
-				onClick: () => n(u),
-				children: c
-			}, s);
+				"aria-label": `${e}: ${s}`,
+				onClick: () => t(l),
+				children: s
+			}, o);
 		})]
-	}, i), l = (t, n, r) => c(t, `report-by-${n}`, "v1/statistics", {
-		...ds(e),
+	}, r), c = (t, n, r) => s(t, `report-by-${n}`, "v1/statistics", {
+		...ec(e),
 		...r
-	}), u = {
-		from: r.from,
-		to: r.to,
-		zone: i,
-		unit: s.unit
+	}), l = {
+		from: n.from,
+		to: n.to,
+		zone: r,
+		unit: o.unit
 	};
-	return t(ie, {
+	return k(ie, {
 		label: j("download"),
-		icon: ee,
+		icon: C,
 		worded: !0,
 		children: [
-			t("p", { children: j("download.report") }),
-			l(j("download.table", { dimension: j(`one.${a}`) }), a, { of: a }),
-			l(j("download.series"), o, { step: o }),
-			w.value && t("p", { children: j("download.datasets") }),
-			w.value && ru.map((e) => c(j(`download.${e}`), e, "v1/statistics/export", {
-				...u,
+			k("p", { children: j("download.report") }),
+			c(j("download.table", { dimension: j(`one.${i}`) }), i, { of: i }),
+			c(j("download.series"), a, { step: a }),
+			x.value && k("p", { children: j("download.datasets") }),
+			x.value && ru.map((e) => s(j(`download.${e}`), e, "v1/statistics/export", {
+				...l,
 				dataset: e
 			}))
 		]
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => k(e, { step: !0 }), su = [
+var $ = (e) => A(e, { step: !0 }), su = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function cu({ selection: e, defaultZone: n }) {
-	let { tab: r, zone: i, time: a, threshold: o, filters: s } = e, c = new Set([
-		n,
+function cu({ selection: e, defaultZone: t }) {
+	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
+		t,
 		...su,
-		i
+		r
 	]);
-	return t("div", {
+	return k("div", {
 		class: "report-filters",
 		role: "group",
 		"aria-label": j("filters"),
 		children: [
-			t(lu, { selection: e }),
-			V[r].filters.map((e) => t(uu, {
+			k(lu, { selection: e }),
+			z[n].filters.map((e) => k(uu, {
 				dimension: e,
-				filters: s
+				filters: o
 			}, e)),
-			Object.keys(s).length > 0 && t(f, {
+			Object.keys(o).length > 0 && k(h, {
 				small: !0,
 				bare: !0,
-				onClick: () => $(Object.fromEntries(dr.map((e) => [e, ""]))),
+				onClick: () => $(Object.fromEntries(ti.map((e) => [e, ""]))),
 				children: j("filters.clear")
 			}),
-			t("span", { class: "grow" }),
-			cs(r) && (r === "queues" || o) && t(Z, {
+			k("span", { class: "grow" }),
+			ls(n) && (n === "queues" || a) && k(X, {
 				label: j("threshold"),
-				value: o,
-				isActive: o !== "",
-				options: [["", j("threshold.configured")], ...H.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
+				value: a,
+				isActive: a !== "",
+				options: [["", j("threshold.configured")], ...B.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			t(Z, {
+			k(X, {
 				label: j("zone"),
-				value: i,
-				options: [...c].map((e) => [e, e.replaceAll("_", " ")]),
+				value: r,
+				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			t(tc, {
+			k(nc, {
 				label: j("time"),
-				value: a,
+				value: i,
 				options: [["clock", j("time.clock")], ["business", j("time.business")]],
 				onChange: (e) => $({ time: e })
 			})
 		]
 	});
 }
-function lu({ selection: { preset: e, range: n } }) {
-	let r = {
+function lu({ selection: { preset: e, range: t } }) {
+	let n = {
 		range: "",
-		from: n.from,
-		to: n.to
-	}, i = (e) => t("input", {
+		from: t.from,
+		to: t.to
+	}, r = (e) => k("input", {
 		type: "date",
 		class: "field",
 		"aria-label": j(`range.${e}`),
-		value: n[e],
-		onChange: ({ currentTarget: { value: t } }) => ca(t) && k({
-			...r,
+		value: t[e],
+		onChange: ({ currentTarget: { value: t } }) => la(t) && A({
+			...n,
 			[e]: t
 		})
 	});
-	return t(l, { children: [t(Z, {
+	return k(s, { children: [k(X, {
 		label: j("range"),
 		value: e,
-		options: [...co, "custom"].map((e) => [e, j(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? r : {
+		options: [...lo, "custom"].map((e) => [e, j(`range.${e}`)]),
+		onChange: (e) => $(e === "custom" ? n : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), e === "custom" && [i("from"), i("to")]] });
+	}), e === "custom" && [r("from"), r("to")]] });
 }
-function uu({ dimension: e, filters: n }) {
-	let r = n[e] ?? "", i = e === "agent" && !w.value ? [] : ir(e, n.unit);
-	if (!r && i.length < (e === "tag" ? 1 : 2)) return null;
-	let a = [...new Set([...i, r])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
-	return a.sort(([, e], [, t]) => e.localeCompare(t)), t(Z, {
+function uu({ dimension: e, filters: t }) {
+	let n = t[e] ?? "", r = e === "agent" && !x.value ? [] : ir(e, t.unit);
+	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
+	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), k(X, {
 		label: j(`one.${e}`),
-		value: r,
-		isActive: r !== "",
-		options: [["", j(`all.${e}`)], ...a],
+		value: n,
+		isActive: n !== "",
+		options: [["", j(`all.${e}`)], ...i],
 		onChange: (t) => $({ [e]: t })
 	});
 }
@@ -1863,7 +1863,7 @@ var du = {
 	"not_ready_reasons"
 ], nd = class {
 	constructor(e, t) {
-		O(this, "data", void 0), O(this, "tab", void 0), O(this, "target", void 0), O(this, "totalScope", void 0), O(this, "metrics", void 0), this.data = e, this.tab = V[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = it(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		E(this, "data", void 0), E(this, "tab", void 0), E(this, "target", void 0), E(this, "totalScope", void 0), E(this, "metrics", void 0), this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = rt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
@@ -1883,20 +1883,20 @@ var du = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? ue(i, r) : ""
+			heat: e === "service_level" ? le(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
 		let r = this.kind(e), i = ed[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
-			...ds(this.data.selection),
+			...ec(this.data.selection),
 			...n
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
 			text: t !== null && td.includes(e) ? rn(t) : N(t, r),
-			href: c ? `${le("history")}?${ec(s)}` : void 0
+			href: c ? `${ce("history")}?${tc(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
@@ -1908,21 +1908,21 @@ var du = {
 		});
 	}
 }, rd = 6e4, id = 1e4, ad = 31;
-function od({ who: e }) {
-	let n = m(() => new T(e, {
-		store: new re("sessionStorage", "holdfast.reports."),
+function od({ who: t }) {
+	let n = e(() => new T(t, {
+		store: new it("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void u()
+		onConnect: () => void _()
 	}), []);
-	s(() => (n.start(), () => n.stop()), []);
-	let r = oe(!1), i = g(() => cd(r, tt("GET /v1/statistics/metrics", {})), "");
-	return t(te, {
+	nt(() => (n.start(), () => n.stop()), []);
+	let r = f(!1), i = v(() => cd(r, c("GET /v1/statistics/metrics", {})), "");
+	return k(te, {
 		page: "reports",
 		socket: n,
-		children: t("main", {
+		children: k("main", {
 			class: "reports",
 			onClick: sd,
-			children: i.data.value ? t(ud, { catalog: i.data.value }) : t(l, { children: [t("h1", { children: j("title") }), i.problem.value ? t(tf, { problem: i.problem.value }) : t(dd, { isRetrying: r.value })] })
+			children: i.data.value ? k(ud, { catalog: i.data.value }) : k(s, { children: [k("h1", { children: j("title") }), i.problem.value ? k(tf, { problem: i.problem.value }) : k(dd, { isRetrying: r.value })] })
 		})
 	});
 }
@@ -1930,21 +1930,21 @@ function sd(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(D.value).map((e) => [e, ""]);
-	k(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(O.value).map((e) => [e, ""]);
+	A(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
 async function cd(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof at && t.retryable, t;
+		throw e.value = t instanceof ue && t.retryable, t;
 	}
 }
 function ld(e) {
-	let t = oe(!1), [n, r] = b(0), { data: i, problem: a } = g(async () => e.error ? null : cd(t, nu(e, E.now())), JSON.stringify(e), n), o = v(null);
-	return (i.value || a.value) && (o.current = i.value), s(() => {
-		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = q(e.range.from, e.range.to) <= ad;
+	let t = f(!1), [n, r] = l(0), { data: i, problem: a } = v(async () => e.error ? null : cd(t, nu(e, et.now())), JSON.stringify(e), n), o = y(null);
+	return (i.value || a.value) && (o.current = i.value), nt(() => {
+		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = K(e.range.from, e.range.to) <= ad;
 		if (!n?.backfilling && !(o && s)) return;
 		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? id : rd);
 		return () => clearInterval(c);
@@ -1956,76 +1956,76 @@ function ld(e) {
 	};
 }
 function ud({ catalog: e }) {
-	let n = us(D.value, {
+	let t = ds(O.value, {
 		zone: e.zone,
-		now: E.now(),
-		isSupervisor: w.value
-	}), { loaded: r, isBusy: i, problem: a, isRetrying: o } = ld(n), s = st(ef), c = () => n.error ? t(eu, {
+		now: et.now(),
+		isSupervisor: x.value
+	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = ld(t), o = at(ef), c = () => t.error ? k(Q, {
 		title: j("error.title"),
-		text: j(`error.${n.error}`, { count: oo })
-	}) : a ? t(tf, { problem: a }) : r ? t(ll, {
-		view: new nd(r, e),
-		isBusy: i
-	}) : t(dd, { isRetrying: o }), u = [r && o && j("retrying"), s.error.value && j("download.failed", { reason: s.error.value })];
-	return t(l, { children: [
-		t("header", { children: [
-			t("h1", { children: j("title") }),
-			t("nav", {
+		text: j(`error.${t.error}`, { count: so })
+	}) : i ? k(tf, { problem: i }) : n ? k(ul, {
+		view: new nd(n, e),
+		isBusy: r
+	}) : k(dd, { isRetrying: a }), l = [n && a && j("retrying"), o.error.value && j("download.failed", { reason: o.error.value })];
+	return k(s, { children: [
+		k("header", { children: [
+			k("h1", { children: j("title") }),
+			k("nav", {
 				class: "report-tabs",
 				"aria-label": j("title"),
-				children: ti(w.value).map((e) => t("a", {
-					href: `?${ec({
-						...D.value,
+				children: ri(x.value).map((e) => k("a", {
+					href: `?${tc({
+						...O.value,
 						tab: e
 					})}`,
-					"aria-current": e === n.tab ? "page" : void 0,
-					children: j(e === "agents" && !w.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === t.tab ? "page" : void 0,
+					children: j(e === "agents" && !x.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			t("span", {
+			k("span", {
 				class: "soft",
 				role: "status",
-				children: s.busy.value && j("download.busy")
+				children: o.busy.value && j("download.busy")
 			}),
-			e.sample && t("span", {
+			e.sample && k("span", {
 				class: "chip",
 				children: j("sample")
 			}),
-			!n.error && t(ou, {
-				selection: n,
-				run: s.run
+			!t.error && k(ou, {
+				selection: t,
+				run: o.run
 			})
 		] }),
-		t(cu, {
-			selection: n,
+		k(cu, {
+			selection: t,
 			defaultZone: e.zone
 		}),
-		u.some(Boolean) && t("p", {
+		l.some(Boolean) && k("p", {
 			class: "report-notice",
 			role: "alert",
-			children: u.filter(Boolean).join(" ")
+			children: l.filter(Boolean).join(" ")
 		}),
 		c()
 	] });
 }
 function dd({ isRetrying: e }) {
-	return t("p", {
+	return k("p", {
 		class: "report-state",
 		role: "status",
 		children: j(e ? "retrying" : "loading")
 	});
 }
 function ef(e) {
-	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ne(e.detail ?? "") }) : n(e);
+	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ae(e.detail ?? "") }) : t(e);
 }
 function tf({ problem: e }) {
-	return e.code === "level_too_low" ? t(eu, {
+	return e.code === "level_too_low" ? k(Q, {
 		title: j("level.title"),
 		text: j("level.text")
-	}) : t(eu, {
+	}) : k(Q, {
 		title: j("error.title"),
 		text: ef(e.details),
-		children: location.search && t("a", {
+		children: location.search && k("a", {
 			href: "?",
 			children: j("error.reset")
 		})
@@ -2033,7 +2033,7 @@ function tf({ problem: e }) {
 }
 // src/reports/main.tsx
 var nf = document.getElementById("page");
-await e(navigator.languages, ae), nf && et(t(function() {
-	let e = C.value;
-	return e ? t(od, { who: e }, e.agent) : t(de, {});
+await u(navigator.languages, tt), nf && S(k(function() {
+	let e = w.value;
+	return e ? k(od, { who: e }, e.agent) : k(de, {});
 }, {}), nf);

@@ -1,6 +1,6 @@
-import { An as e, At as t, C as n, Dn as r, En as i, F as a, Ft as o, Gn as s, J as c, Jt as l, K as ee, Kn as u, Ln as d, Lt as f, P as p, Rn as m, Xt as h, a as g, bn as _, c as v, d as y, dn as b, en as x, fn as S, in as C, jn as w, ln as T, mt as E, o as D, on as O, qn as k, qt as A, st as j, tn as M } from "./shared.js";
+import { Bn as e, C as t, F as n, It as r, J as i, Jn as a, Jt as o, K as s, Mn as c, Nn as l, On as u, P as d, Rt as f, Yn as p, Yt as m, Zt as h, a as g, an as _, c as v, ct as y, d as b, fn as ee, ht as x, jt as S, kn as C, nn as w, o as T, pn as E, qn as D, sn as O, tn as k, un as A, xn as j, zn as M } from "./shared.js";
 // src/admin/responses/i18n.ts
-var N = r({
+var N = C({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = r({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => i(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => u(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -46,33 +46,33 @@ var N = r({
 	"tr",
 	"zh"
 ];
-function F({ wording: e, onChange: n }) {
-	let r = (t, r) => n({ text: {
+function F({ wording: e, onChange: t }) {
+	let r = (n, r) => t({ text: {
 		...e.text,
-		[t]: r
+		[n]: r
 	} });
-	return t(u, { children: [
-		Object.entries(e.text).map(([e, n]) => t(a, {
+	return S(a, { children: [
+		Object.entries(e.text).map(([e, t]) => S(n, {
 			lines: 4,
-			label: e ? N("text.in", { language: _(e) }) : N("text"),
-			value: n,
+			label: e ? N("text.in", { language: j(e) }) : N("text"),
+			value: t,
 			onInput: ({ currentTarget: t }) => r(e, t.value)
 		}, e)),
-		t("div", {
+		S("div", {
 			class: "row wraps",
-			children: [t("select", {
+			children: [S("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
-				children: [t("option", {
+				children: [S("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => t("option", {
+				}), P.filter((t) => !(t in e.text)).map((e) => S("option", {
 					value: e,
-					children: _(e)
+					children: j(e)
 				}, e))]
-			}), t("p", {
+			}), S("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,45 +80,45 @@ function F({ wording: e, onChange: n }) {
 				})
 			})]
 		}),
-		t("div", {
+		S("div", {
 			class: "pair",
-			children: [t(a, {
+			children: [S(n, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => n({ shortcut: e.value })
-			}), t(a, {
+				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
+			}), S(n, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => n({ category: e.value })
+				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		t(I, {
+		S(I, {
 			wording: e,
-			onChange: n
+			onChange: t
 		})
 	] });
 }
-function I({ wording: { units: e = [] }, onChange: n }) {
-	let r = new Map(o.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
-	return t("fieldset", { children: [t("legend", { children: [
-		t("b", { children: N("units") }),
+function I({ wording: { units: e = [] }, onChange: t }) {
+	let n = new Map(r.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return S("fieldset", { children: [S("legend", { children: [
+		S("b", { children: N("units") }),
 		" ",
-		l.value && t("span", {
+		m.value && S("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), t("div", {
+	] }), S("div", {
 		class: "row wraps",
-		children: [...new Set([...r.keys(), ...e])].map((n) => t("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => S("label", {
 			class: "row",
-			children: [t("input", {
+			children: [S("input", {
 				type: "checkbox",
-				checked: e.includes(n),
-				onChange: () => i(n)
-			}), r.get(n) || n]
-		}, n))
+				checked: e.includes(t),
+				onChange: () => i(t)
+			}), n.get(t) || t]
+		}, t))
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
@@ -154,7 +154,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
 	constructor(e) {
-		R(this, K), C(this, "entries", d(null)), C(this, "drafts", d(new Map())), z(this, G, void 0), V(G, this, new x("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+		R(this, K), _(this, "entries", M(null)), _(this, "drafts", M(new Map())), z(this, G, void 0), V(G, this, new k("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,7 +164,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await A("GET /v1/responses/entries", {});
+		let e = await o("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
@@ -173,8 +173,8 @@ var U = 6, W = (e) => JSON.stringify(e && [
 			let r = W(this.entry(e)?.wording ?? null);
 			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof M && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
-			await T(O(r));
+			if (!(e instanceof w && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
+			await A(O(r));
 		}
 	}
 };
@@ -185,10 +185,10 @@ async function J(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? A("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? o("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : A("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : o("DELETE /v1/responses/entries", i)), s = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -198,13 +198,13 @@ async function J(e, t) {
 	}] : [];
 	this.entries.value = {
 		version: a,
-		responses: [...r.filter((t) => t.name !== e), ...o]
+		responses: [...r.filter((t) => t.name !== e), ...s]
 	};
 }
 // src/admin/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof M)) throw e;
-	return e.code === "malformed_field" ? b(e.message) : n(e.details);
+	if (!(e instanceof w)) throw e;
+	return e.code === "malformed_field" ? ee(e.message) : t(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,12 +214,12 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: o.value?.units.map(({ unit: e }) => e) ?? [],
+	units: r.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !l.value) return N("units.needed");
+	if (a && !a.units?.length && !m.value) return N("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
 	if (t === "") return N("name.taken", { name: o });
@@ -230,145 +230,145 @@ async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
 function te(e) {
-	let { library: n, name: r, open: i, saved: o } = e, [s, l] = [n.entry(r), n.drafts.value.get(r)], u = l ?? {
+	let { library: t, name: r, open: a, saved: o } = e, [c, u] = [t.entry(r), t.drafts.value.get(r)], f = u ?? {
 		name: r,
-		wording: s?.wording ?? Z(),
-		from: s?.wording ?? null
-	}, [d, f, m] = [
-		w(""),
-		w(!1),
-		w(!1)
-	], h = (e) => {
-		d.value = "", o.value = null, n.keep(r, e);
-	}, g = async (t) => {
-		f.value ||= (f.value = !0, d.value = await Q(e, u, t).catch(Y), !1);
-	}, _ = () => {
-		m.value && g(null), m.value = !m.value;
-	}, v = s?.editable === !1;
-	return t("form", {
-		"aria-busy": f,
+		wording: c?.wording ?? Z(),
+		from: c?.wording ?? null
+	}, [p, m, h] = [
+		l(""),
+		l(!1),
+		l(!1)
+	], g = (e) => {
+		p.value = "", o.value = null, t.keep(r, e);
+	}, _ = async (t) => {
+		m.value ||= (m.value = !0, p.value = await Q(e, f, t).catch(Y), !1);
+	}, v = () => {
+		h.value && _(null), h.value = !h.value;
+	}, b = c?.editable === !1;
+	return S("form", {
+		"aria-busy": m,
 		onSubmit: (e) => {
-			e.preventDefault(), g(X(u.wording));
+			e.preventDefault(), _(X(f.wording));
 		},
 		children: [
-			t("div", {
+			S("div", {
 				class: "row",
 				children: [
-					t("h2", {
+					S("h2", {
 						class: "grow cut",
 						dir: "auto",
 						children: r || N("new")
 					}),
-					s?.has_content && t("span", {
+					c?.has_content && S("span", {
 						class: "chip",
-						children: [t(j, {}), N("content")]
+						children: [S(y, {}), N("content")]
 					}),
-					s?.file && t("span", {
+					c?.file && S("span", {
 						class: "chip",
-						children: [t(ee, {}), s.file]
+						children: [S(s, {}), c.file]
 					}),
-					t(p, {
+					S(d, {
 						bare: !0,
-						icon: c,
+						icon: i,
 						iconLabel: N("back"),
 						onClick: () => {
-							i.value = null;
+							a.value = null;
 						}
 					})
 				]
 			}),
-			t("fieldset", {
-				disabled: v || f.value,
-				children: [r === "" && t(a, {
+			S("fieldset", {
+				disabled: b || m.value,
+				children: [r === "" && S(n, {
 					label: N("name"),
 					required: !0,
-					value: u.name,
-					onInput: ({ currentTarget: e }) => h({
-						...u,
+					value: f.name,
+					onInput: ({ currentTarget: e }) => g({
+						...f,
 						name: e.value
 					})
-				}), t(F, {
-					wording: u.wording,
-					onChange: (e) => h({
-						...u,
+				}), S(F, {
+					wording: f.wording,
+					onChange: (e) => g({
+						...f,
 						wording: {
-							...u.wording,
+							...f.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			d.value && t("p", {
+			p.value && S("p", {
 				class: "refusal",
 				role: "alert",
-				children: d
+				children: p
 			}),
-			v ? t("p", {
+			b ? S("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : t("div", {
+			}) : S("div", {
 				class: "row wraps",
 				children: [
-					t(p, {
+					S(d, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					l && t(p, {
+					u && S(d, {
 						bare: !0,
-						onClick: () => h(null),
+						onClick: () => g(null),
 						children: N("discard")
 					}),
-					t("span", {
+					S("span", {
 						class: "grow soft",
 						role: "status",
 						children: o.value === r && N("saved")
 					}),
-					s && t(p, {
-						bare: !m.value,
-						onClick: _,
-						children: N(m.value ? "delete.sure" : "delete")
+					c && S(d, {
+						bare: !h.value,
+						onClick: v,
+						children: N(h.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function ne({ who: e }) {
-	let n = m(() => new q(e.agent), []), r = w([...n.drafts.peek().keys()].at(-1) ?? null), i = w(null), a = w(""), o = async () => {
+function ne({ who: t }) {
+	let n = e(() => new q(t.agent), []), r = l([...n.drafts.peek().keys()].at(-1) ?? null), i = l(null), a = l(""), o = async () => {
 		await f(), a.value = await n.load().then(() => "", Y);
-	}, c = m(() => new g(e, {
-		store: new x("sessionStorage", "holdfast.responses."),
+	}, s = e(() => new g(t, {
+		store: new k("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
 		onConnect: () => void o()
 	}), []);
-	s(() => (c.start(), () => c.stop()), []);
-	let l = n.entries.value;
-	return t(v, {
+	D(() => (s.start(), () => s.stop()), []);
+	let c = n.entries.value;
+	return S(v, {
 		page: "responses",
-		socket: c,
-		status: l && t("span", { children: N("version", { version: l.version }) }),
-		children: t("main", {
+		socket: s,
+		status: c && S("span", { children: N("version", { version: c.version }) }),
+		children: S("main", {
 			class: `library ${r.value === null ? "" : "edits"}`,
 			children: [
-				t("h1", {
+				S("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				l ? t(ae, {
+				c ? S(ae, {
 					library: n,
 					open: r
-				}) : t("p", {
+				}) : S("p", {
 					class: "empty",
 					role: "alert",
 					children: a
 				}),
-				t("div", {
+				S("div", {
 					class: "leaf",
-					children: l && (r.value === null ? t("p", {
+					children: c && (r.value === null ? S("p", {
 						class: "empty",
 						children: N("choose")
-					}) : t(te, {
+					}) : S(te, {
 						library: n,
 						name: r.value,
 						open: r,
@@ -379,76 +379,76 @@ function ne({ who: e }) {
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => y([
+var re = ({ name: e, wording: t }) => b([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function ae({ library: e, open: n }) {
-	let r = w(""), i = y(r.value), a = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(i)).sort(ie);
-	return t("div", {
+function ae({ library: e, open: t }) {
+	let n = l(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
+	return S("div", {
 		class: "entries",
 		children: [
-			t("div", {
+			S("div", {
 				class: "row",
-				children: [t("input", {
+				children: [S("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
 					placeholder: N("find"),
 					onInput: ({ currentTarget: e }) => {
-						r.value = e.value;
+						n.value = e.value;
 					}
-				}), t(p, {
-					icon: E,
+				}), S(d, {
+					icon: x,
 					onClick: () => {
-						n.value = "";
+						t.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			a.length === 0 && t("p", {
+			i.length === 0 && S("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			t("ul", { children: a.map(({ name: r, wording: i }) => t("li", { children: t("button", {
+			S("ul", { children: i.map(({ name: n, wording: r }) => S("li", { children: S("button", {
 				type: "button",
-				"aria-current": n.value === r || void 0,
+				"aria-current": t.value === n || void 0,
 				onClick: () => {
-					n.value = r;
+					t.value = n;
 				},
-				children: [t("span", {
+				children: [S("span", {
 					class: "row",
 					children: [
-						t("b", {
+						S("b", {
 							class: "cut",
 							dir: "auto",
-							children: r
+							children: n
 						}),
-						i.shortcut && t("kbd", { children: ["/", i.shortcut] }),
-						t("span", { class: "grow" }),
-						t("span", {
+						r.shortcut && S("kbd", { children: ["/", r.shortcut] }),
+						S("span", { class: "grow" }),
+						S("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(r) ? N("unsaved") : i.category
+							children: e.drafts.value.has(n) ? N("unsaved") : r.category
 						})
 					]
-				}), t("span", {
+				}), S("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: i.text[""] ?? i.text.en ?? Object.values(i.text)[0]
+					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
 				})]
-			}) }, r)) })
+			}) }, n)) })
 		]
 	});
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await e(navigator.languages, S), $ && k(t(
+await c(navigator.languages, E), $ && p(S(
 	// src/admin/responses/Responses.tsx
 	function() {
 		let e = h.value;
-		return e ? t(ne, { who: e }, e.agent) : t(D, {});
+		return e ? S(ne, { who: e }, e.agent) : S(T, {});
 	},
 	{}
 ), $);

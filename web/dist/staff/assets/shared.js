@@ -1128,25 +1128,23 @@ var ea = (function() {
 	pt: () => z(() => import("./customer-pt.js"), [], import.meta.url),
 	tr: () => z(() => import("./customer-tr.js"), [], import.meta.url),
 	zh: () => z(() => import("./customer-zh.js"), [], import.meta.url)
-};
-[...Object.keys(oa)];
-var sa = mi(me, oa), ca = [
+}, sa = ["en", ...Object.keys(oa)], ca = mi(me, oa), la = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function la(e) {
+function ua(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: ca[t] ?? "byte",
+		unit: la[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
 	return new Intl.NumberFormat(R.value, i).format(n);
 }
 // src/i18n/errors.ts
-var ua = {
+var da = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1171,67 +1169,67 @@ var ua = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, da = ({ code: e, limit: t = 0 }) => sa(e && ua[e] || "refused.other", { size: la(t) }), fa = new Map();
-function pa(e, t) {
-	let n = `${R.value} ${e}`, r = fa.get(n);
+}, fa = ({ code: e, limit: t = 0 }) => ca(e && da[e] || "refused.other", { size: ua(t) }), pa = new Map();
+function ma(e, t) {
+	let n = `${R.value} ${e}`, r = pa.get(n);
 	if (r) return r;
 	let i = new Intl.DateTimeFormat(R.value, t);
-	return fa.set(n, i), i;
+	return pa.set(n, i), i;
 }
-function ma(e) {
+function ha(e) {
 	try {
 		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var ha = (e) => pa("time", {
+var ga = (e) => ma("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), ga = (e) => pa("clock", {
+}).format(new Date(e)), _a = (e) => ma("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), _a = (e) => pa("full", {
+}).format(new Date(e)), eo = (e) => ma("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function eo(e, t) {
+function to(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function to(e) {
+function no(e) {
 	let t = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(e, "day");
 	return t.charAt(0).toLocaleUpperCase(R.value) + t.slice(1);
 }
-function no(e, t = Date.now()) {
-	let n = eo(e, t);
-	if (n === 0 || n === 1) return to(-n);
+function ro(e, t = Date.now()) {
+	let n = to(e, t);
+	if (n === 0 || n === 1) return no(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return pa(r ? "day" : "year", r ? i : {
+	return ma(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function ro(e, t = Date.now()) {
+function io(e, t = Date.now()) {
 	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
 		day: "numeric",
 		month: "short"
 	};
-	return pa(n ? "short" : "shortYear", n ? r : {
+	return ma(n ? "short" : "shortYear", n ? r : {
 		...r,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function io(e, t = Date.now()) {
-	let n = eo(t, e);
-	return n === 0 ? ha(e) : Math.abs(n) === 1 ? `${to(n)} ${ha(e)}` : `${n > 0 && n < 7 ? pa("weekday", { weekday: "short" }).format(new Date(e)) : ro(e, t)} ${ha(e)}`;
+function ao(e, t = Date.now()) {
+	let n = to(t, e);
+	return n === 0 ? ga(e) : Math.abs(n) === 1 ? `${no(n)} ${ga(e)}` : `${n > 0 && n < 7 ? ma("weekday", { weekday: "short" }).format(new Date(e)) : io(e, t)} ${ga(e)}`;
 }
-function ao(e) {
+function oo(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1240,7 +1238,7 @@ function ao(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/i18n/staff/en.ts
-var oo = {
+var so = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1357,18 +1355,18 @@ var oo = {
 	"refused.onHold": "A legal hold protects this conversation.",
 	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, so = ["en", "de"], B = mi(oo, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
+}, co = ["en", "de"], B = mi(so, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
 function V(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var co = (e) => e.replace(/`([^`]*)`/g, "“$1”"), lo = import.meta.url, H = new URL("..", lo);
+var lo = (e) => e.replace(/`([^`]*)`/g, "“$1”"), uo = import.meta.url, H = new URL("..", uo);
 function U() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var uo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), fo = (e) => new Promise((t) => setTimeout(t, e)), W = {
+var fo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), po = (e) => new Promise((t) => setTimeout(t, e)), W = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
@@ -1382,21 +1380,21 @@ var uo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), fo = (e) => ne
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function po(e) {
+function mo(e) {
 	"@babel/helpers - typeof";
-	return po = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return mo = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, po(e);
+	}, mo(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function mo(e, t) {
-	if (po(e) != "object" || !e) return e;
+function ho(e, t) {
+	if (mo(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (po(r) != "object") return r;
+		if (mo(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
@@ -1404,8 +1402,8 @@ function mo(e, t) {
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
 function G(e, t, n) {
 	return (t = function(e) {
-		var t = mo(e, "string");
-		return po(t) == "symbol" ? t : t + "";
+		var t = ho(e, "string");
+		return mo(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1414,23 +1412,23 @@ function G(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var ho = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
+var go = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return ho(this.status);
+		return go(this.status);
 	}
 };
-function go(e, { path: t = {}, query: n = {} }) {
+function _o(e, { path: t = {}, query: n = {} }) {
 	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, H);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function _o(e, t = {}) {
+async function es(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(go(s, t), {
+		c = await fetch(_o(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1454,33 +1452,33 @@ async function _o(e, t = {}) {
 	if (c.ok) return u;
 	throw new K(c.status, u, c.headers.get("Retry-After"));
 }
-async function es(e, t = () => {}) {
+async function ts(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
 		if (!(e instanceof K) || !e.retryable) throw e;
-		t(e), await fo(Math.max(e.retryAfterMs, uo(n)));
+		t(e), await po(Math.max(e.retryAfterMs, fo(n)));
 	}
 }
 // src/transport/socket.ts
-var ts = {
+var ns = {
 	visible: 1500,
 	hidden: 25e3
-}, ns = {
+}, rs = {
 	first: 2e3,
 	longest: 16e3
-}, rs = {
+}, is = {
 	after: 15e3,
 	longest: 3e3
-}, is = class {
+}, as = class {
 	constructor(e) {
-		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", ns.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
+		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", rs.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ts[document.visibilityState] && this.probe();
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ns[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1497,7 +1495,7 @@ var ts = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(ns.longest, this.pongTimeout * 2), this.drop());
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(rs.longest, this.pongTimeout * 2), this.drop());
 		}, this.pongTimeout);
 	}
 	reconnect() {
@@ -1513,7 +1511,7 @@ var ts = {
 		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < ns.first && (this.pongTimeout = ns.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < rs.first && (this.pongTimeout = rs.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
@@ -1530,18 +1528,18 @@ var ts = {
 		return this.options.busy?.() ?? !1;
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > rs.after ? Math.random() * rs.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > is.after ? Math.random() * is.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), uo(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), fo(this.attempt) + this.idleDelay()));
 	}
-}, as = 3e3, os = (e) => `${e.seq} ${e.at} ${e.type}`, ss = 0;
-function cs() {
-	return ss = Math.max(ss + 1, Date.now() * 1e3);
+}, os = 3e3, ss = (e) => `${e.seq} ${e.at} ${e.type}`, cs = 0;
+function ls() {
+	return cs = Math.max(cs + 1, Date.now() * 1e3);
 }
-var ls = class {
+var us = class {
 	constructor(e) {
 		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
@@ -1554,11 +1552,11 @@ var ls = class {
 		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === os(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ss(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, os(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, ss(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
@@ -1569,7 +1567,7 @@ var ls = class {
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: cs(),
+			n: ls(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1579,7 +1577,7 @@ var ls = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, as), this.sendNext();
+		}, os), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1598,7 +1596,7 @@ var ls = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		ho(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		go(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1638,7 +1636,7 @@ var ls = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function us(e, t) {
+function ds(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1647,7 +1645,7 @@ function us(e, t) {
 	return !0;
 }
 // src/transport/store.ts
-function ds() {
+function fs() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1659,14 +1657,14 @@ function ds() {
 		}
 	};
 }
-var fs = class {
+var ps = class {
 	constructor(e, t) {
 		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = ds();
+			n = fs();
 		}
 		this.area = n;
 	}
@@ -1688,32 +1686,32 @@ var fs = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, q = new fs("sessionStorage", "holdfast.desk."), ps = new fs("localStorage", "holdfast."), J = I(q.get("me")), ms = or(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), hs = or(() => J.value?.roles?.includes("admin") ?? !1), gs = I(), _s = (e, t) => _o(e, {
+}, q = new ps("sessionStorage", "holdfast.desk."), ms = new ps("localStorage", "holdfast."), J = I(q.get("me")), hs = or(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), gs = or(() => J.value?.roles?.includes("admin") ?? !1), _s = I(), ec = (e, t) => es(e, {
 	token: J.peek()?.token,
 	...t
-}), Y = _s, ec = ((e, t) => es(() => _s(e, t)));
-function tc() {
-	let e = ps.get("device") ?? `desk-${U().slice(0, 8)}`;
-	return ps.set("device", e), e;
+}), Y = ec, tc = ((e, t) => ts(() => ec(e, t)));
+function nc() {
+	let e = ms.get("device") ?? `desk-${U().slice(0, 8)}`;
+	return ms.set("device", e), e;
 }
-var nc = I(null);
-async function rc(e, t) {
+var rc = I(null);
+async function ic(e, t) {
 	let n = await Y("POST /v1/sign-in", { body: {
 		agent: e,
 		password: t,
-		device: tc()
+		device: nc()
 	} });
-	n.must_change_password ? nc.value = {
+	n.must_change_password ? rc.value = {
 		agent: n.agent,
 		token: n.token,
 		password: t
-	} : sc(n);
+	} : cc(n);
 }
-var ic = {
+var ac = {
 	done: 0,
 	pending: null
 };
-async function ac(e, t, n) {
+async function oc(e, t, n) {
 	let r = Y("POST /v1/agents/me/password", {
 		token: e,
 		body: {
@@ -1721,11 +1719,11 @@ async function ac(e, t, n) {
 			new: n
 		}
 	}).then((e) => {
-		ic.done += 1, sc(e), nc.value = null;
+		ac.done += 1, cc(e), rc.value = null;
 	});
-	ic.pending = r.catch(() => {}).then(() => ic.pending = null), await r;
+	ac.pending = r.catch(() => {}).then(() => ac.pending = null), await r;
 }
-function oc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+function sc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1735,18 +1733,18 @@ function oc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	}));
 	return q.set("me", a), a;
 }
-function sc(e) {
-	let t = oc(e);
-	gs.value = void 0, J.value = t;
-}
 function cc(e) {
-	q.remove("me"), gs.value = e, J.value = null;
+	let t = sc(e);
+	_s.value = void 0, J.value = t;
 }
-var lc = "sign_out_unconfirmed", uc = 6;
-async function dc() {
+function lc(e) {
+	q.remove("me"), _s.value = e, J.value = null;
+}
+var uc = "sign_out_unconfirmed", dc = 6;
+async function fc() {
 	let { value: e } = J;
-	if (cc(), ps.set("signedOut", !0), e) {
-		for (let t = 0; t < uc && !J.peek(); t += 1) try {
+	if (lc(), ms.set("signedOut", !0), e) {
+		for (let t = 0; t < dc && !J.peek(); t += 1) try {
 			await Y("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
@@ -1754,14 +1752,14 @@ async function dc() {
 			return;
 		} catch (e) {
 			if (e instanceof K && e.status === 401) return;
-			await fo(uo(t));
+			await po(fo(t));
 		}
-		J.peek() || (gs.value = lc);
+		J.peek() || (_s.value = uc);
 	}
 }
 // src/staff/choices.ts
 var X = I(null);
-async function fc() {
+async function pc() {
 	try {
 		X.value = await Y("GET /v1/choices", {});
 	} catch (e) {
@@ -1769,18 +1767,18 @@ async function fc() {
 	}
 	return X.value !== null;
 }
-var pc = (e) => V(e, X.value?.queues.find((t) => t.queue === e)?.title), mc = (e) => V(e, X.value?.services.find((t) => t.service === e)?.title), hc = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, gc = (e) => V(e), _c = (e) => X.value?.services.find((t) => t.service === e), el = () => X.value?.contacts === !0, tl = (e) => X.value?.channels?.find((t) => t.channel === e), nl = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function rl(e) {
-	let t = tl(e)?.title;
-	return V(e, t && t !== e ? t : nl.get(e));
+var mc = (e) => V(e, X.value?.queues.find((t) => t.queue === e)?.title), hc = (e) => V(e, X.value?.services.find((t) => t.service === e)?.title), gc = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, _c = (e) => V(e), el = (e) => X.value?.services.find((t) => t.service === e), tl = () => X.value?.contacts === !0, nl = (e) => X.value?.channels?.find((t) => t.channel === e), rl = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
+function il(e) {
+	let t = nl(e)?.title;
+	return V(e, t && t !== e ? t : rl.get(e));
 }
-var il = (e, t) => V(e, _c(t)?.steps?.find((t) => t.step === e)?.title), al = (e) => V(e, X.value?.tags?.find((t) => t.tag === e)?.title), ol = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), sl = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), cl = I([]);
-function ll(e) {
+var al = (e, t) => V(e, el(t)?.steps?.find((t) => t.step === e)?.title), ol = (e) => V(e, X.value?.tags?.find((t) => t.tag === e)?.title), sl = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), cl = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), ll = I([]);
+function ul(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? V(e, cl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? B("workbin.own") : B("workbin.personal", { name: hc(t) });
+	return t === void 0 ? V(e, ll.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? B("workbin.own") : B("workbin.personal", { name: gc(t) });
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var ul = Symbol.for("pv"), dl = 0;
+var dl = Symbol.for("pv"), fl = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1795,30 +1793,30 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ul,
-		__v: --dl,
+		constructor: dl,
+		__v: --fl,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var fl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var pl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), pl = Q(() => Z("path", {
-	d: fl,
+}), ml = Q(() => Z("path", {
+	d: pl,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), ml = Q(() => Z(S, { children: [Z("rect", {
+})), hl = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), hl = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), gl = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), _l = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), eu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), gl = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), _l = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), eu = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), tu = Q(() => Z(S, { children: [
 	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
 	Z("circle", {
 		cx: "9.8",
@@ -1830,17 +1828,17 @@ var fl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		cy: "11",
 		r: "1.8"
 	})
-] })), tu = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), nu = Q(() => Z(S, { children: [Z("circle", {
+] })), nu = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ru = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), ru = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), iu = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), au = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), iu = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), au = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), ou = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), ou = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), su = Q(() => Z(S, { children: [
+}), Z("path", { d: "M2 6.3h12" })] })), su = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), cu = Q(() => Z(S, { children: [
 	Z("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1854,17 +1852,17 @@ var fl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Z("path", { d: "M11.2 4.8h0" })
-] })), cu = Q(() => Z(S, { children: [Z("rect", {
+] })), lu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), lu = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), uu = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), uu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), du = Q(() => Z(S, { children: [
 	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Z("rect", {
 		x: "2",
@@ -1880,61 +1878,61 @@ var fl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), du = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), fu = Q(() => Z("path", {
+] })), fu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), pu = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), pu = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), mu = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hu = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gu = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
+})), mu = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), hu = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), gu = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), _u = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), _u = Q(() => Z(S, { children: [Z("rect", {
+})] })), ed = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), ed = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), td = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), td = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), nd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), nd = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), rd = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), id = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), rd = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), id = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ad = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ad = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), od = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), sd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), cd = Q(() => Z("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), od = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), sd = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), cd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), ld = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), ld = Q(() => Z(S, { children: [Z("circle", {
+})), ud = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), ud = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), dd = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), dd = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), fd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), fd = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), pd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), pd = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), md = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), hd = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), gd = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), _d = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), md = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), hd = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), gd = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), _d = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ef = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ef = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), tf = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), nf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), rf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), tf = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), nf = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), rf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), af = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), af = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), of = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), sf = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), cf = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), lf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), of = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), sf = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), cf = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), lf = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), uf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), uf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), df = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), df = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), ff = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
@@ -1959,7 +1957,7 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function ff({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function pf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = ht(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -2009,7 +2007,7 @@ function ff({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function pf({ name: e, highlighted: t, icon: n, class: r }) {
+function mf({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -2018,19 +2016,19 @@ function pf({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var mf = 5e3, hf = I(W.now()), gf = I(!0), _f = I(W.now());
-function ep(e) {
+var hf = 5e3, gf = I(W.now()), _f = I(!0), ep = I(W.now());
+function tp(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		gf.value = Date.now() - (n || t) < mf, n && (_f.value = n + W.skew), gf.value && (hf.value = W.now());
+		_f.value = Date.now() - (n || t) < hf, n && (ep.value = n + W.skew), _f.value && (gf.value = W.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var tp = (e) => Math.max(0, Math.floor((hf.value - Date.parse(e)) / 1e3));
+var np = (e) => Math.max(0, Math.floor((gf.value - Date.parse(e)) / 1e3));
 // src/staff/parts/Dialog.tsx
-function np({ label: e, class: t, onClose: n, children: r }) {
+function rp({ label: e, class: t, onClose: n, children: r }) {
 	let i = dt(null), a = dt(!0);
 	return ut(() => {
 		let { current: e } = i;
@@ -2049,8 +2047,8 @@ function np({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/staff/parts/FormDialog.tsx
-function rp({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
-	return Z(np, {
+function ip({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
+	return Z(rp, {
 		label: e,
 		class: "form-dialog",
 		onClose: a,
@@ -2061,7 +2059,7 @@ function rp({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: 
 			children: [
 				Z("h2", { children: e }),
 				o,
-				Z(ip, { text: r }),
+				Z(ap, { text: r }),
 				Z("div", {
 					class: "row actions",
 					children: [Z($, {
@@ -2078,12 +2076,12 @@ function rp({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: 
 		})
 	});
 }
-var ip = ({ text: e }) => e ? Z("p", {
+var ap = ({ text: e }) => e ? Z("p", {
 	class: "error-line",
 	role: "alert",
 	children: e
 }) : null;
-function ap({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+function op({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	return Z("label", {
 		class: "option",
 		children: [
@@ -2111,7 +2109,7 @@ function ap({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	});
 }
 // src/i18n/staff/errors.ts
-var op = {
+var sp = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2149,12 +2147,12 @@ var op = {
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function sp(e) {
-	let t = e.code && op[e.code];
-	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
+function cp(e) {
+	let t = e.code && sp[e.code];
+	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || fa(e);
 }
 // src/staff/requests.ts
-var cp = (e, t = sp) => e instanceof K ? t(e.details) : String(e), lp = class {
+var lp = (e, t = cp) => e instanceof K ? t(e.details) : String(e), up = class {
 	constructor(e) {
 		G(this, "data", I(null)), G(this, "problem", I(null)), G(this, "read", void 0), G(this, "generation", 0), this.read = e;
 	}
@@ -2172,18 +2170,18 @@ var cp = (e, t = sp) => e instanceof K ? t(e.details) : String(e), lp = class {
 				e === this.generation && (this.problem.value = n);
 				return;
 			}
-			await fo(Math.max(n.retryAfterMs, uo(t)));
+			await po(Math.max(n.retryAfterMs, fo(t)));
 		}
 	}
 	cancel() {
 		this.generation += 1;
 	}
 };
-function up(e, t, n = null) {
-	let r = ft(() => new lp(e), [t]);
+function dp(e, t, n = null) {
+	let r = ft(() => new up(e), [t]);
 	return M(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function dp(e = sp) {
+function fp(e = cp) {
 	let t = L(!1), n = L("");
 	return {
 		busy: t,
@@ -2194,7 +2192,7 @@ function dp(e = sp) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = cp(t, e), !1;
+				return n.value = lp(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2202,10 +2200,10 @@ function dp(e = sp) {
 	};
 }
 // src/conversation/events.ts
-function fp(e) {
+function pp(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function pp(e) {
+function mp(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2214,13 +2212,13 @@ function pp(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), hp = {
+var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), gp = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, gp = ({ kind: e }) => hp[e] ?? !0, _p = 4, em = 24e4, tm = _o, nm = class {
+}, _p = ({ kind: e }) => gp[e] ?? !0, em = 4, tm = 24e4, nm = es, rm = class {
 	constructor(e, t, n = "") {
 		G(this, "uploads", I([])), G(this, "limits", I(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
@@ -2230,7 +2228,7 @@ var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await tm("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await nm("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2268,7 +2266,7 @@ var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = tm("GET /v1/sessions/{session}/files/{seq}", {
+		let r = nm("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2281,11 +2279,11 @@ var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + em
+			until: Date.now() + tm
 		}), r;
 	}
 	remove(e) {
-		return tm("DELETE /v1/sessions/{session}/files/{seq}", {
+		return nm("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2302,11 +2300,11 @@ var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= _p && !!n?.status;
-				n && ho(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= em && !!n?.status;
+				n && go(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await fo(Math.max(n.retry_ms ?? 0, uo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await po(Math.max(n.retry_ms ?? 0, fo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2324,7 +2322,7 @@ var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...rm(t),
+					...im(t),
 					status: e
 				});
 			}, this.current = {
@@ -2334,7 +2332,7 @@ var mp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		});
 	}
 };
-function rm(e) {
+function im(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2342,11 +2340,11 @@ function rm(e) {
 	}
 }
 // src/conversation/model.ts
-var im = 30, am = 8e3, om = class {
+var am = 30, om = 8e3, sm = class {
 	constructor(e) {
 		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", I([])), G(this, "parties", I(new Map())), G(this, "outbox", I([])), G(this, "typists", I(new Map())), G(this, "answers", I(new Map())), G(this, "originals", I(new Map())), G(this, "read", I(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new nm(t, e.token, e.through) : null, this.thread = new ls({
+		this.options = e, this.session = t, this.files = e.token ? new rm(t, e.token, e.through) : null, this.thread = new us({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2360,7 +2358,7 @@ var im = 30, am = 8e3, om = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : us(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : ds(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2384,10 +2382,10 @@ var im = 30, am = 8e3, om = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), am))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), om))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => fp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => pp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2412,12 +2410,12 @@ var im = 30, am = 8e3, om = class {
 			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
 				...s,
-				text: mp(s.text, t)
+				text: hp(s.text, t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), fp(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), pp(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2438,14 +2436,14 @@ var im = 30, am = 8e3, om = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= im ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), im - e);
+		e >= am ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), am - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), un(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, sm = 9e5, cm = class extends om {
+}, cm = 9e5, lm = class extends sm {
 	constructor(...e) {
 		super(...e), G(this, "originalTimers", new Map());
 	}
@@ -2470,20 +2468,20 @@ var im = 30, am = 8e3, om = class {
 		super.redact(e), this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), sm);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), cm);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, lm = 4, um = 8;
-function dm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+}, um = 4, dm = 8;
+function fm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = ht(), c = i ?? `menu-${s}`, l = dt(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + lm;
-		e.style.left = `${Math.max(um, Math.min(i, innerWidth - n - um))}px`, e.style.top = `${a + r > innerHeight - um ? Math.max(um, t.top - lm - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + um;
+		e.style.left = `${Math.max(dm, Math.min(i, innerWidth - n - dm))}px`, e.style.top = `${a + r > innerHeight - dm ? Math.max(dm, t.top - um - r) : a}px`;
 	};
 	return Z(S, { children: [Z("span", {
 		ref: l,
@@ -2508,7 +2506,7 @@ function dm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), fm(t));
+			t.matches(":popover-open") && (u(t), pm(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2521,13 +2519,13 @@ function dm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function fm(e) {
+function pm(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var pm = (e) => {
+var mm = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && fm(t);
-}, mm = {
+	t?.togglePopover() && pm(t);
+}, hm = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2536,26 +2534,26 @@ var pm = (e) => {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, hm = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => mm[e] ?? e).trim(), gm = 8;
-function _m(e) {
-	return e.code === "wrong_password" ? B("password.wrong") : e.code === "no_password" ? B("password.none") : sp(e);
+}, gm = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => hm[e] ?? e).trim(), _m = 8;
+function eh(e) {
+	return e.code === "wrong_password" ? B("password.wrong") : e.code === "no_password" ? B("password.none") : cp(e);
 }
-function eh() {
-	let { busy: e, error: t, run: n } = dp(_m);
+function th() {
+	let { busy: e, error: t, run: n } = fp(eh);
 	return {
 		busy: e,
 		error: t,
 		submit: async (e, r, i) => {
 			let a = String(e.get("new") ?? "");
-			if ([...a].length < gm) t.value = B("password.short", { length: gm });
+			if ([...a].length < _m) t.value = B("password.short", { length: _m });
 			else if (a !== e.get("again")) t.value = B("password.differs");
 			else if (a === r) t.value = B("password.same");
-			else return n(() => ac(i, r, a));
+			else return n(() => oc(i, r, a));
 			return !1;
 		}
 	};
 }
-var th = ({ agent: e }) => Z(S, { children: [
+var nh = ({ agent: e }) => Z(S, { children: [
 	Z("input", {
 		hidden: !0,
 		readOnly: !0,
@@ -2563,15 +2561,15 @@ var th = ({ agent: e }) => Z(S, { children: [
 		autocomplete: "username",
 		value: e
 	}),
-	Z(ff, {
+	Z(pf, {
 		label: B("password.new"),
-		hint: B("password.hint", { length: gm }),
+		hint: B("password.hint", { length: _m }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	}),
-	Z(ff, {
+	Z(pf, {
 		label: B("password.again"),
 		name: "again",
 		type: "password",
@@ -2579,11 +2577,11 @@ var th = ({ agent: e }) => Z(S, { children: [
 		required: !0
 	})
 ] });
-function nh({ onClose: e }) {
-	let { busy: t, error: n, submit: r } = eh(), i = L(!1), a = async (e) => {
+function rh({ onClose: e }) {
+	let { busy: t, error: n, submit: r } = th(), i = L(!1), a = async (e) => {
 		await r(e, String(e.get("current") ?? ""), J.peek()?.token ?? "") && (i.value = !0);
 	};
-	return Z(rp, {
+	return Z(ip, {
 		title: B("password.change"),
 		action: i.value ? void 0 : B("password.save"),
 		disabled: t.value,
@@ -2593,17 +2591,17 @@ function nh({ onClose: e }) {
 		children: i.value ? Z("p", {
 			role: "status",
 			children: B("password.done")
-		}) : Z(S, { children: [Z(ff, {
+		}) : Z(S, { children: [Z(pf, {
 			label: B("password.current"),
 			name: "current",
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), Z(th, { agent: J.value?.agent ?? "" })] })
+		}), Z(nh, { agent: J.value?.agent ?? "" })] })
 	}, i.value);
 }
-function rh({ signIn: { agent: e, token: t, password: n } }) {
-	let { busy: r, error: i, submit: a } = eh(), o = dt(null);
+function ih({ signIn: { agent: e, token: t, password: n } }) {
+	let { busy: r, error: i, submit: a } = th(), o = dt(null);
 	return M(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
 		ref: o,
 		id: "sign-in",
@@ -2612,8 +2610,8 @@ function rh({ signIn: { agent: e, token: t, password: n } }) {
 		},
 		children: [
 			Z("p", { children: B("password.temporary") }),
-			Z(th, { agent: e }),
-			Z(ip, { text: i.value }),
+			Z(nh, { agent: e }),
+			Z(ap, { text: i.value }),
 			Z($, {
 				type: "submit",
 				primary: !0,
@@ -2621,54 +2619,54 @@ function rh({ signIn: { agent: e, token: t, password: n } }) {
 				children: B("password.save")
 			}),
 			Z($, {
-				onClick: () => nc.value = null,
+				onClick: () => rc.value = null,
 				children: B("form.cancel")
 			})
 		]
 	});
 }
 // src/staff/Frame.tsx
-var ih = [
+var ah = [
 	{
 		page: "",
-		icon: ml,
+		icon: hl,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: hl,
+		icon: gl,
 		word: "page.watch",
-		isShown: () => ms.value
+		isShown: () => hs.value
 	},
 	{
 		page: "history",
-		icon: gl,
+		icon: _l,
 		word: "page.history"
 	},
 	{
 		page: "reports",
-		icon: _l,
+		icon: eu,
 		word: "page.reports"
 	},
 	{
 		page: "responses",
-		icon: id,
+		icon: ad,
 		word: "page.responses",
-		isShown: () => ms.value || hs.value
+		isShown: () => hs.value || gs.value
 	},
 	{
 		page: "admin",
-		icon: eu,
+		icon: tu,
 		word: "page.admin",
-		isShown: () => hs.value
+		isShown: () => gs.value
 	}
-], ah = (e) => new URL(e || ".", H).href, oh = "holdfast-desk", sh = "holdfast-beside", ch = (e, t) => ({
-	href: `${ah(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? sh : t === "" ? oh : void 0
+], oh = (e) => new URL(e || ".", H).href, sh = "holdfast-desk", ch = "holdfast-beside", lh = (e, t) => ({
+	href: `${oh(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? ch : t === "" ? sh : void 0
 });
-function lh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return M(() => ep(() => t.lastReceivedAt), [t]), M(() => {
-		e === "" && (window.name = oh);
+function uh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return M(() => tp(() => t.lastReceivedAt), [t]), M(() => {
+		e === "" && (window.name = sh);
 	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -2676,18 +2674,18 @@ function lh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 				class: "rail",
 				"aria-label": B("page.all"),
 				children: [
-					Z(pl, { class: "mark" }),
-					ih.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...ch(e, t),
+					Z(ml, { class: "mark" }),
+					ah.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...lh(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Z(n, { size: "large" }), Z("span", { children: B(r) })]
 					}, t)),
-					Z(dh, {})
+					Z(fh, {})
 				]
 			}),
 			a,
 			Z("footer", {
-				class: `status ${gf.value ? "" : "lost"}`,
+				class: `status ${_f.value ? "" : "lost"}`,
 				children: [
 					n,
 					Z("span", { class: "grow" }),
@@ -2701,26 +2699,26 @@ function lh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(uh, { state: t.state.value })
+					Z(dh, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function uh({ state: e }) {
-	let t = ga(_f.value);
+function dh({ state: e }) {
+	let t = _a(ep.value);
 	return Z(S, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Z("span", { class: `dot ${gf.value ? "on" : ""}` }), B(gf.value ? "status.current" : "status.lost", { time: t })]
+		children: [Z("span", { class: `dot ${_f.value ? "on" : ""}` }), B(_f.value ? "status.current" : "status.lost", { time: t })]
 	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: gf.value ? "" : B("status.away")
+		children: _f.value ? "" : B("status.away")
 	})] });
 }
-function dh() {
+function fh() {
 	let e = J.value?.nick ?? J.value?.agent ?? "", t = L(!1);
 	return Z("div", {
 		class: "self",
@@ -2730,7 +2728,7 @@ function dh() {
 				popovertarget: "self",
 				"aria-label": B("self.menu", { name: e }),
 				title: e,
-				children: Z(pf, {
+				children: Z(mf, {
 					name: e,
 					highlighted: !0
 				})
@@ -2752,50 +2750,50 @@ function dh() {
 					}),
 					Z($, {
 						small: !0,
-						onClick: () => void dc(),
+						onClick: () => void fc(),
 						children: B("self.signOut")
 					})
 				]
 			}),
-			t.value && Z(nh, { onClose: () => t.value = !1 })
+			t.value && Z(rh, { onClose: () => t.value = !1 })
 		]
 	});
 }
 // src/staff/sso/popup.ts
-var fh = "popup-", ph = 500, mh = () => window.parent !== window, hh = () => window.open("", "_blank", "popup,width=520,height=680");
-function gh(e) {
+var ph = "popup-", mh = 500, hh = () => window.parent !== window, gh = () => window.open("", "_blank", "popup,width=520,height=680");
+function _h(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), ph);
+		}, i = setInterval(() => e.closed && n(null), mh);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var _h = 45e3, eg = 1e3, tg = () => Y("GET /v1/sign-in", { timeoutMs: _h });
-async function ng(e) {
+var eg = 45e3, tg = 1e3, ng = () => Y("GET /v1/sign-in", { timeoutMs: eg });
+async function rg(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function rg(e) {
+async function ig(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (mh()) return ig(e);
-	let t = await ag(e, U());
+	if (hh()) return ag(e);
+	let t = await og(e, U());
 	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
 }
-async function ig(e) {
-	let t = hh();
+async function ag(e) {
+	let t = gh();
 	if (!t) return { reason: "blocked" };
-	let n = await ag(e, fh + U());
+	let n = await og(e, ph + U());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await gh(t);
-	return r ? sg(r, n.pending, sc) : { reason: "denied" };
+	let r = await _h(t);
+	return r ? cg(r, n.pending, cc) : { reason: "denied" };
 }
-async function ag(e, t) {
-	let n = await tg().catch(() => null);
+async function og(e, t) {
+	let n = await ng().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -2813,9 +2811,9 @@ async function ag(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await ng(a),
+		code_challenge: await rg(a),
 		code_challenge_method: "S256",
-		...ps.get("signedOut") ? { max_age: "0" } : {}
+		...ms.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
 	return {
@@ -2823,7 +2821,7 @@ async function ag(e, t) {
 		pending: o
 	};
 }
-async function og() {
+async function sg() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -2831,16 +2829,16 @@ async function og() {
 	}(e)) return;
 	let t = q.get("sso");
 	q.remove("sso"), history.replaceState(null, "", t?.page ?? H.href);
-	let n = await sg(e, t, oc);
+	let n = await cg(e, t, sc);
 	n && q.set("ssoFailure", n), location.reload();
 }
-async function sg(e, t, n) {
+async function cg(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, eg)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, tg)
 	};
 	try {
 		return n(await Y("POST /v1/sign-in", {
@@ -2850,19 +2848,19 @@ async function sg(e, t, n) {
 				verifier: a,
 				nonce: o,
 				redirect: H.href,
-				device: tc()
+				device: nc()
 			},
-			timeoutMs: _h
-		})), ps.remove("signedOut"), null;
+			timeoutMs: eg
+		})), ms.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: co(e.message)
+			detail: lo(e.message)
 		};
 	}
 }
 // src/staff/sso/i18n.ts
-var cg = {
+var lg = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2876,7 +2874,7 @@ var cg = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, lg = {
+}, ug = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2890,47 +2888,47 @@ var cg = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, ug = mi(cg, { de: async () => ({ default: lg }) }), dg = (e) => e && {
-	text: ug(e.reason),
+}, dg = mi(lg, { de: async () => ({ default: ug }) }), fg = (e) => e && {
+	text: dg(e.reason),
 	detail: e.detail
 };
-function fg() {
-	let e = nc.value;
+function pg() {
+	let e = rc.value;
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
 			class: "methods",
 			children: [
-				Z(pl, { class: "mark" }),
+				Z(ml, { class: "mark" }),
 				Z("h1", { children: B(e ? "password.choose" : "signIn.title") }),
-				e ? Z(rh, { signIn: e }) : Z(pg, {})
+				e ? Z(ih, { signIn: e }) : Z(mg, {})
 			]
 		})
 	});
 }
-function pg() {
+function mg() {
 	let { value: e } = L(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return M(() => {
-		e && og();
+		e && sg();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: ug("finishing")
-	}) : Z(mg, {});
+		children: dg("finishing")
+	}) : Z(hg, {});
 }
-function mg() {
-	let e = L(ps.get("methods")), t = L(null);
+function hg() {
+	let e = L(ms.get("methods")), t = L(null);
 	M(() => {
-		t.value = dg(function() {
+		t.value = fg(function() {
 			let e = q.get("ssoFailure");
 			return q.remove("ssoFailure"), e;
-		}()), es(tg).then((t) => {
-			ps.set("methods", t), e.value = t;
+		}()), ts(ng).then((t) => {
+			ms.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = gs.value, i = r && (r === "sign_out_unconfirmed" ? ug("unconfirmed") : sp({ code: r })), a = Z(hg, {
+	let n = e.value?.providers ?? [], r = _s.value, i = r && (r === "sign_out_unconfirmed" ? dg("unconfirmed") : cp({ code: r })), a = Z(gg, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2945,27 +2943,27 @@ function mg() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = dg(await rg(e)),
-			children: ug("continue", { title: n })
+			onClick: async () => t.value = fg(await ig(e)),
+			children: dg("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: ug("or")
+			children: dg("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: ug("admins")
+			children: dg("admins")
 		}), a] }) : a
 	] });
 }
-function hg({ isMain: e, onTrouble: t }) {
+function gg({ isMain: e, onTrouble: t }) {
 	let n = L(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
-			await rc(i("agent").trim(), i("password"));
+			await ic(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof K) || e.status === 0 ? B("signIn.silent") : sp(e.details)), n.value = !1;
+			t(!(e instanceof K) || e.status === 0 ? B("signIn.silent") : cp(e.details)), n.value = !1;
 		}
 	};
 	return Z("form", {
@@ -2974,7 +2972,7 @@ function hg({ isMain: e, onTrouble: t }) {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			Z(ff, {
+			Z(pf, {
 				label: B("signIn.name"),
 				id: "agent",
 				name: "agent",
@@ -2984,7 +2982,7 @@ function hg({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Z(ff, {
+			Z(pf, {
 				label: B("signIn.password"),
 				id: "password",
 				name: "password",
@@ -3002,17 +3000,17 @@ function hg({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/socket.ts
-var gg = {
+var _g = {
 	before: 18e5,
 	retry: 6e4
-}, _g = 2 ** 31 - 1, e_ = class {
+}, e_ = 2 ** 31 - 1, t_ = class {
 	constructor(e, t) {
 		G(this, "state", I("connecting")), G(this, "models", I(new Map())), G(this, "options", void 0), G(this, "who", void 0), G(this, "socket", void 0), G(this, "renewTimer", void 0), G(this, "passwordChangesAtConnect", 0), G(this, "resumedByServer", new Set()), G(this, "unopened", new Set()), this.options = t, this.who = e, this.socket = this.createSocket();
 	}
 	createSocket() {
-		return new is({
+		return new as({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-			token: () => (this.passwordChangesAtConnect = ic.done, J.value?.token ?? this.who.token),
+			token: () => (this.passwordChangesAtConnect = ac.done, J.value?.token ?? this.who.token),
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect(),
 			onDisconnect: () => {
@@ -3044,7 +3042,7 @@ var gg = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new cm({
+		let a = new lm({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === J.value?.agent,
@@ -3098,7 +3096,7 @@ var gg = {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && J.value && (sc({
+		e.token && J.value && (cc({
 			...J.value,
 			...e.token
 		}), this.scheduleRenewal());
@@ -3115,52 +3113,52 @@ var gg = {
 		return !0;
 	}
 	end(e) {
-		ic.pending ? ic.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : ic.done === this.passwordChangesAtConnect ? (this.stop(), cc(e)) : (this.socket.stop(), this.socket = this.createSocket(), this.start());
+		ac.pending ? ac.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : ac.done === this.passwordChangesAtConnect ? (this.stop(), lc(e)) : (this.socket.stop(), this.socket = this.createSocket(), this.start());
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(_g, Math.max(0, t - Math.min(gg.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(e_, Math.max(0, t - Math.min(_g.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
 		let { value: e } = J;
 		if (e) {
 			try {
-				sc({
+				cc({
 					...e,
 					...await Y("POST /v1/agents/me/token", { body: {} })
 				});
 			} catch (e) {
 				if (!(e instanceof K) || !e.retryable) return;
-				await fo(gg.retry);
+				await po(_g.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function t_() {
+function n_() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var n_ = I(t_());
-addEventListener("popstate", () => n_.value = t_());
-function r_(e, { step: t = !1 } = {}) {
+var r_ = I(n_());
+addEventListener("popstate", () => r_.value = n_());
+function i_(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...n_.peek(),
+		...r_.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), n_.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), r_.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function i_(e, t) {
+function a_(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function a_(e) {
+function o_(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { cf as $, cc as $t, ep as A, _i as An, Z as At, _d as B, mt as Bn, _c as Bt, sp as C, da as Cn, sf as Ct, np as D, mi as Dn, tf as Dt, ap as E, z as En, pu as Et, ff as F, or as Fn, X as Ft, ed as G, M as Gn, ll as Gt, dd as H, ut as Hn, sl as Ht, ld as I, dr as In, el as It, md as J, pe as Jn, hs as Jt, ad as K, S as Kn, cl as Kt, lu as L, I as Ln, fc as Lt, tp as M, ui as Mn, ol as Mt, pf as N, fn as Nn, tl as Nt, _f as O, pi as On, au as Ot, $ as P, un as Pn, rl as Pt, of as Q, dc as Qt, nf as R, ft as Rn, pc as Rt, up as S, ha as Sn, du as St, rp as T, sa as Tn, gd as Tt, su as U, ht as Un, il as Ut, hd as V, dt as Vn, mc as Vt, mu as W, ct as Wn, al as Wt, tu as X, J as Xt, _u as Y, b as Yn, ms as Yt, pd as Z, ec as Zt, gp as _, eo as _n, nu as _t, e_ as a, W as an, uu as at, cp as b, ma as bn, iu as bt, lh as c, U as cn, cu as ct, hm as d, co as dn, lf as dt, fs as en, gu as et, dm as f, so as fn, ru as ft, mp as g, io as gn, rd as gt, fp as h, no as hn, uf as ht, n_ as i, G as in, fd as it, hf as j, L as jn, hc as jt, gf as k, R as kn, fl as kt, ah as l, fo as ln, fu as lt, cm as m, ga as mn, ud as mt, i_ as n, _o as nn, ef as nt, fg as o, uo as on, rf as ot, pm as p, B as pn, ou as pt, td as q, k as qn, Y as qt, r_ as r, es as rn, hl as rt, uh as s, H as sn, od as st, a_ as t, K as tn, hu as tt, ch as u, V as un, nd as ut, pp as v, ao as vn, sd as vt, ip as w, la as wn, cd as wt, dp as x, ro as xn, af as xt, lp as y, _a as yn, id as yt, df as z, pt as zn, gc as zt };
+export { lf as $, fc as $t, tp as A, pi as An, pl as At, ef as B, ft as Bn, _c as Bt, cp as C, ga as Cn, fu as Ct, rp as D, ca as Dn, mu as Dt, op as E, sa as En, _d as Et, pf as F, fn as Fn, il as Ft, td as G, ht as Gn, ol as Gt, fd as H, mt as Hn, hc as Ht, ud as I, un as In, X as It, hd as J, S as Jn, Y as Jt, od as K, ct as Kn, ul as Kt, uu as L, or as Ln, tl as Lt, np as M, _i as Mn, gc as Mt, mf as N, L as Nn, sl as Nt, ep as O, z as On, nf as Ot, $ as P, ui as Pn, nl as Pt, sf as Q, tc as Qt, rf as R, dr as Rn, pc as Rt, dp as S, io as Sn, of as St, ip as T, ua as Tn, ld as Tt, cu as U, dt as Un, cl as Ut, gd as V, pt as Vn, el as Vt, hu as W, ut as Wn, al as Wt, nu as X, pe as Xn, hs as Xt, ed as Y, k as Yn, gs as Yt, md as Z, b as Zn, J as Zt, _p as _, ao as _n, id as _t, t_ as a, G as an, du as at, lp as b, eo as bn, ad as bt, uh as c, H as cn, sd as ct, gm as d, V as dn, rd as dt, lc as en, _u as et, fm as f, lo as fn, uf as ft, hp as g, ro as gn, df as gt, pp as h, _a as hn, dd as ht, r_ as i, ts as in, pd as it, gf as j, R as jn, Z as jt, _f as k, mi as kn, ou as kt, oh as l, U as ln, lu as lt, lm as m, B as mn, su as mt, a_ as n, K as nn, tf as nt, pg as o, W as on, af as ot, mm as p, co as pn, iu as pt, nd as q, M as qn, ll as qt, i_ as r, es as rn, gl as rt, dh as s, fo as sn, _l as st, o_ as t, ps as tn, gu as tt, lh as u, po as un, pu as ut, mp as v, to as vn, ru as vt, ap as w, fa as wn, cf as wt, fp as x, ha as xn, au as xt, up as y, oo as yn, cd as yt, ff as z, I as zn, mc as zt };

@@ -1,24 +1,24 @@
-import { At as e, B as t, Cn as n, F as r, Fn as i, G as a, Gn as o, Gt as s, Hn as c, In as l, J as u, K as d, Kn as f, Ln as p, N as m, On as h, P as g, Rn as _, Rt as v, Sn as y, Tn as b, Tt as x, Un as S, Ut as C, Vn as w, W as T, Wt as E, Xt as D, Yn as O, Z as k, _n as A, d as j, en as ee, f as te, gt as ne, hn as re, in as M, it as ie, jn as N, jt as P, ln as ae, m as oe, nt as F, on as se, pn as I, q as ce, qt as le, sn as ue, tt as de, v as et, wn as L, xt as tt, yn as R, zt as nt } from "./shared.js";
+import { An as e, B as t, Bn as n, Bt as r, Cn as i, Dn as a, Et as o, F as s, G as c, Gn as l, Gt as u, J as d, Jn as f, Jt as p, K as m, Kt as h, Ln as g, Mt as _, N as v, Nn as y, P as b, Rn as x, St as S, Tn as C, Un as w, W as T, Wn as E, Wt as D, Z as ee, Zn as O, Zt as te, _t as ne, an as k, bn as A, cn as re, d as j, f as ie, gn as ae, it as oe, jt as M, m as se, mn as N, nt as P, q as ce, qn as F, sn as le, tn as ue, tt as de, un as et, v as tt, vn as nt, wn as rt, zn as I, zt as L } from "./shared.js";
 // src/conversation/content/answers.ts
-function rt({ type: e, items: t }) {
+function it({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function it(e, { picked: t = [], values: n = {} }) {
-	let r = rt(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function at(e, { picked: t = [], values: n = {} }) {
+	let r = it(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var at = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function z(e, { items: t }) {
+var ot = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function R(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function ot(e, t) {
+function st(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -27,17 +27,17 @@ function ot(e, t) {
 	return n;
 }
 // src/conversation/composer/keys.ts
-function st(e) {
+function ct(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/conversation/composer/typing.ts
-var ct = 1e3, lt = 5e3, ut = class {
+var lt = 1e3, ut = 5e3, dt = class {
 	constructor(e) {
-		M(this, "notify", void 0), M(this, "sentAt", -1e3), M(this, "isOn", !1), M(this, "idleTimer", void 0), M(this, "sendTimer", void 0), this.notify = e;
+		k(this, "notify", void 0), k(this, "sentAt", -1e3), k(this, "isOn", !1), k(this, "idleTimer", void 0), k(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), lt), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + ct - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), ut), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + lt - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -45,77 +45,77 @@ var ct = 1e3, lt = 5e3, ut = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, dt = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function en(t) {
-	let { draft: n, onSend: r, onTyping: i, onKey: a, before: s, after: l, focus: u } = t, d = w(null), f = w(i);
+}, en = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function tn(e) {
+	let { draft: t, onSend: r, onTyping: i, onKey: s, before: c, after: l, focus: u } = e, d = w(null), f = w(i);
 	f.current = i;
-	let p = _(() => new ut((e, t) => f.current?.(e, t)), []), m = n.value;
-	c(() => {
+	let p = n(() => new dt((e, t) => f.current?.(e, t)), []), m = t.value;
+	E(() => {
 		let { current: e } = d;
-		e && (e.value !== m && (e.value = m), dt || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [m]), o(() => (u && !document.activeElement?.closest("[popover]") && d.current?.focus(), () => p.stop()), []);
+		e && (e.value !== m && (e.value = m), en || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [m]), F(() => (u && !document.activeElement?.closest("[popover]") && d.current?.focus(), () => p.stop()), []);
 	let h = () => {
 		let e = d.current?.value.trimEnd() ?? "";
-		e.trim() && (n.value = "", p.stop(), r(e), d.current?.focus());
+		e.trim() && (t.value = "", p.stop(), r(e), d.current?.focus());
 	};
-	return e("form", {
-		id: t.formId,
-		class: `composer ${t.class ?? ""}`,
+	return M("form", {
+		id: e.formId,
+		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
 			e.preventDefault(), h();
 		},
 		children: [
-			s,
-			e("textarea", {
+			c,
+			M("textarea", {
 				ref: d,
-				id: t.id,
-				name: t.name ?? "text",
+				id: e.id,
+				name: e.name ?? "text",
 				rows: 1,
-				disabled: t.disabled,
+				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": t.label ?? b("write.label"),
-				placeholder: t.hint ?? b("write.hint"),
+				"aria-label": e.label ?? a("write.label"),
+				placeholder: e.hint ?? a("write.hint"),
 				enterkeyhint: "send",
-				...t.list ? {
+				...e.list ? {
 					"aria-autocomplete": "list",
-					"aria-controls": t.list.id,
-					"aria-activedescendant": t.list.row
+					"aria-controls": e.list.id,
+					"aria-activedescendant": e.list.row
 				} : {},
 				onInput: ({ currentTarget: e }) => {
-					n.value = e.value, p.typed(e.value);
+					t.value = e.value, p.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!a?.(e) && st(e) && (e.preventDefault(), h());
+					!s?.(e) && ct(e) && (e.preventDefault(), h());
 				}
 			}),
-			l ?? e(g, {
+			l ?? M(b, {
 				type: "submit",
 				primary: !0,
-				iconLabel: b("write.send"),
-				icon: x,
+				iconLabel: a("write.send"),
+				icon: o,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var tn = new Map(), nn = new ee("sessionStorage", "holdfast.tab.");
-function rn(e, t) {
-	let n = e.prefix + t, r = tn.get(n);
+var nn = new Map(), rn = new ue("sessionStorage", "holdfast.tab.");
+function an(e, t) {
+	let n = e.prefix + t, r = nn.get(n);
 	if (r) return r;
-	let i = p(nn.get(n) ?? e.get(t) ?? "");
-	return l(() => {
-		nn.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), tn.set(n, i), i;
+	let i = I(rn.get(n) ?? e.get(t) ?? "");
+	return x(() => {
+		rn.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), nn.set(n, i), i;
 }
 // src/conversation/text/links.ts
-var an = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, B = String.raw`\p{sc=Latin}\d`, on = `[${B}-]{1,63}`, sn = String.raw`[${B}][${B}._%+'-]{0,63}@(?:${on}\.){1,8}\p{sc=Latin}{2,24}`, V = RegExp(`(${an})|${sn}`, "giu"), cn = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ln = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cn}`, "iu"), un = 200, dn = {
+var on = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, z = String.raw`\p{sc=Latin}\d`, sn = `[${z}-]{1,63}`, cn = String.raw`[${z}][${z}._%+'-]{0,63}@(?:${sn}\.){1,8}\p{sc=Latin}{2,24}`, B = RegExp(`(${on})|${cn}`, "giu"), ln = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, un = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${ln}`, "iu"), dn = 200, er = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function er(e) {
-	let t = ln.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function tr(e) {
+	let t = un.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -123,12 +123,12 @@ function er(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : dn[r] && i.pop()?.bracket !== dn[r] && (n = t);
+		}) : er[r] && i.pop()?.bracket !== er[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function H(e) {
+function V(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -140,153 +140,153 @@ function H(e) {
 		return null;
 	}
 }
-var tr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, nr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, U = (e) => new URL(H(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function rr(e, t) {
+var nr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, rr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, H = (e) => new URL(V(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function ir(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(sn, "gu"))?.some((e) => e !== o)) return !0;
-	let s = U(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && ir(a).some((e) => typeof e != "string" && U(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(tr) ?? []).some((e) => !nr.test(e) && !`.${s}`.endsWith(`.${U(`https://${e}`)}`));
+	if (i && a.match(new RegExp(cn, "gu"))?.some((e) => e !== o)) return !0;
+	let s = H(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && ar(a).some((e) => typeof e != "string" && H(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(nr) ?? []).some((e) => !rr.test(e) && !`.${s}`.endsWith(`.${H(`https://${e}`)}`));
 }
-function ir(e) {
+function ar(e) {
 	let t = [], n = 0;
-	V.lastIndex = 0;
-	for (let r = 0; r < un; r += 1) {
-		let r = V.exec(e);
+	B.lastIndex = 0;
+	for (let r = 0; r < dn; r += 1) {
+		let r = B.exec(e);
 		if (!r) break;
-		let i = r[1] ? er(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : H(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? tr(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : V(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, V.lastIndex = n);
+		}), n = r.index + i.length, B.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var W = p(null), ar = 8, or;
-async function sr() {
-	for (let e = 0; e < ar && !W.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ue).href;
+var U = I(null), or = 8, sr;
+async function cr() {
+	for (let e = 0; e < or && !U.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, re).href;
 		try {
-			W.value = await import(t);
+			U.value = await import(t);
 		} catch {
-			await ae(se(e));
+			await et(le(e));
 		}
 	}
-	or = void 0;
+	sr = void 0;
 }
-function G({ href: t, dir: n, children: r }) {
-	return e("a", {
-		href: t,
-		title: t,
-		dir: n,
+function W({ href: e, dir: t, children: n }) {
+	return M("a", {
+		href: e,
+		title: e,
+		dir: t,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
-		children: r
+		children: n
 	});
 }
-function K({ text: t }) {
-	let n = _(() => ir(t), [t]);
-	return e(f, { children: n.map((t, n) => typeof t == "string" ? t : e(G, {
-		href: t.href,
+function G({ text: e }) {
+	let t = n(() => ar(e), [e]);
+	return M(f, { children: t.map((e, t) => typeof e == "string" ? e : M(W, {
+		href: e.href,
 		dir: "ltr",
-		children: t.text
-	}, n)) });
+		children: e.text
+	}, t)) });
 }
-function cr(t, n = !1) {
-	if (typeof t == "string") return n ? t : e(K, { text: t });
-	let { tag: r, children: i, value: a } = t, o = r === "a" && !n ? H(t.href ?? "") : null;
-	if (r === "hr") return e("hr", {});
-	if (o && rr(q(t), o)) {
-		let n = e(G, {
-			href: o,
+function lr(e, t = !1) {
+	if (typeof e == "string") return t ? e : M(G, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? V(e.href ?? "") : null;
+	if (n === "hr") return M("hr", {});
+	if (a && ir(K(e), a)) {
+		let t = M(W, {
+			href: a,
 			dir: "ltr",
-			children: o.replace(/^mailto:/, "")
+			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			q(t),
+			K(e),
 			" (",
-			n,
+			t,
 			")"
 		];
 	}
-	let s = i.map((e) => cr(e, n || o !== null));
-	return o ? e(G, {
-		href: o,
-		children: s
-	}) : r === "a" ? n || !t.href || t.href === q(t) ? s : [s, ` (${t.href})`] : O(r, r === "code" || r === "pre" ? { dir: "ltr" } : { value: a }, s);
+	let o = r.map((e) => lr(e, t || a !== null));
+	return a ? M(W, {
+		href: a,
+		children: o
+	}) : n === "a" ? t || !e.href || e.href === K(e) ? o : [o, ` (${e.href})`] : O(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function lr({ text: t, markdown: n }) {
-	let r = n ? W.value?.parse : void 0, i = _(() => r?.(t)?.map((e) => cr(e)) ?? e(K, { text: t }), [t, r]);
-	return e("div", {
+function ur({ text: e, markdown: t }) {
+	let r = t ? U.value?.parse : void 0, i = n(() => r?.(e)?.map((e) => lr(e)) ?? M(G, { text: e }), [e, r]);
+	return M("div", {
 		class: "text",
 		dir: "auto",
 		children: i
 	});
 }
-var q = (e) => typeof e == "string" ? e : e.children.map(q).join("") + ([
+var K = (e) => typeof e == "string" ? e : e.children.map(K).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), ur = (e) => W.value?.parse(e)?.map(q).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), dr = (e) => U.value?.parse(e)?.map(K).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function dr({ content: t, given: n, pick: r }) {
-	let { type: i, items: a, multiple: o, button: s } = t, c = ot(a, ({ section: e = "" }) => e), l = (t) => c.map(([n, r]) => e("div", {
-		class: `picks ${i}`,
-		...n ? {
+function ei({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: o, button: s } = e, c = st(i, ({ section: e = "" }) => e), l = (e) => c.map(([t, n]) => M("div", {
+		class: `picks ${r}`,
+		...t ? {
 			role: "group",
-			"aria-label": n
+			"aria-label": t
 		} : {},
-		children: [n && e("b", {
+		children: [t && M("b", {
 			class: "section",
-			children: n
-		}), r.map(t)]
-	}, n));
-	return r ? o ? e("form", {
+			children: t
+		}), n.map(e)]
+	}, t));
+	return n ? o ? M("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && J(() => r({ picked: t }))(e);
+			t.length && J(() => n({ picked: t }))(e);
 		},
-		children: [l((t) => e("label", {
+		children: [l((e) => M("label", {
 			class: "reply",
-			children: [e("input", {
+			children: [M("input", {
 				type: "checkbox",
 				name: "picked",
-				value: t.id
-			}), e(ei, { item: t })]
-		}, t.id)), e(g, {
+				value: e.id
+			}), M(ti, { item: e })]
+		}, e.id)), M(b, {
 			type: "submit",
 			primary: !0,
-			children: s || b("write.send")
+			children: s || a("write.send")
 		})]
-	}) : e("div", {
+	}) : M("div", {
 		class: "rich",
-		children: l((t) => e("button", {
+		children: l((e) => M("button", {
 			type: "button",
 			class: "reply",
-			onClick: J(() => r({ picked: [t.id ?? ""] })),
-			children: [e(ei, { item: t }), e(ne, { mirror: !0 })]
-		}, t.id))
-	}) : e(f, { children: l((t) => e(ti, {
-		item: t,
-		isPicked: !!n?.picked?.includes(t.id ?? "")
-	}, t.id)) });
+			onClick: J(() => n({ picked: [e.id ?? ""] })),
+			children: [M(ti, { item: e }), M(ne, { mirror: !0 })]
+		}, e.id))
+	}) : M(f, { children: l((e) => M(q, {
+		item: e,
+		isPicked: !!t?.picked?.includes(e.id ?? "")
+	}, e.id)) });
 }
-var ei = ({ item: { title: t, text: n } }) => e("span", {
+var ti = ({ item: { title: e, text: t } }) => M("span", {
 	class: "grow",
 	dir: "auto",
-	children: [e("b", { children: t }), n && e("span", {
+	children: [M("b", { children: e }), t && M("span", {
 		class: "soft",
-		children: n
+		children: t
 	})]
 });
-function ti({ item: t, isPicked: n }) {
-	return e("span", {
-		class: `reply ${n ? "picked" : ""}`,
+function q({ item: e, isPicked: t }) {
+	return M("span", {
+		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
-		title: t.text,
-		children: [n && e(T, { size: "small" }), t.title]
+		title: e.text,
+		children: [t && M(T, { size: "small" }), e.title]
 	});
 }
 var J = (e) => ({ currentTarget: t }) => {
@@ -294,64 +294,64 @@ var J = (e) => ({ currentTarget: t }) => {
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function ni({ content: t, pictures: n }) {
-	return e("div", {
+function ni({ content: e, pictures: t }) {
+	return M("div", {
 		class: "rich",
-		children: t.items.map(({ title: r, text: i, image: a, url: o, file: s }, c) => e("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => M("div", {
 			class: "slide",
 			children: [
-				n && e(oi, { url: a ?? (t.type === "media" ? o : void 0) }),
-				o ? e(ai, {
-					url: o,
-					title: r || ii(o)
-				}) : e(ri, {
-					title: r,
-					file: s
+				t && M(oi, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? M(ai, {
+					url: a,
+					title: n || ii(a)
+				}) : M(ri, {
+					title: n,
+					file: o
 				}),
-				i && e("span", {
+				r && M("span", {
 					class: "soft",
 					dir: "auto",
-					children: e(K, { text: i })
+					children: M(G, { text: r })
 				})
 			]
-		}, c))
+		}, s))
 	});
 }
-var ri = ({ title: t, file: n }) => e("span", {
+var ri = ({ title: e, file: t }) => M("span", {
 	class: "row",
-	"data-file": n,
-	children: [e(F, {}), e("b", {
+	"data-file": t,
+	children: [M(P, {}), M("b", {
 		dir: "auto",
-		children: t
+		children: e
 	})]
 }), ii = (e) => {
-	let t = H(e);
+	let t = V(e);
 	return t ? new URL(t).host : e;
 };
-function ai({ url: t, title: n }) {
-	return /^https:\/\//i.test(t) ? e("a", {
+function ai({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? M("a", {
 		class: "reply",
-		href: t,
+		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
-		title: t,
+		title: e,
 		children: [
-			e(ie, { size: "small" }),
-			e("span", {
+			M(oe, { size: "small" }),
+			M("span", {
 				class: "grow",
 				dir: "auto",
-				children: n
+				children: t
 			}),
-			e(ne, { mirror: !0 })
+			M(ne, { mirror: !0 })
 		]
-	}) : e("span", {
+	}) : M("span", {
 		dir: "auto",
-		children: n
+		children: t
 	});
 }
-function oi({ url: t }) {
-	return !t || !/^https:\/\//i.test(t) ? null : e("img", {
-		src: t,
+function oi({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : M("img", {
+		src: e,
 		alt: "",
 		loading: "lazy",
 		referrerpolicy: "no-referrer",
@@ -368,161 +368,161 @@ var si = {
 }, ci = {
 	email: "email",
 	phone: "tel"
-}, li = ({ at: e = "", minutes: t }) => t ? `${y(e)} – ${y(Date.parse(e) + t * 6e4)}` : y(e), ui = {
-	quick_replies: dr,
-	list: dr,
-	time: function({ content: t, given: n, pick: r }) {
-		return e("div", {
+}, li = ({ at: e = "", minutes: t }) => t ? `${i(e)} – ${i(Date.parse(e) + t * 6e4)}` : i(e), ui = {
+	quick_replies: ei,
+	list: ei,
+	time: function({ content: e, given: t, pick: n }) {
+		return M("div", {
 			class: "rich",
-			children: ot(t.items, ({ at: e = "" }) => re(e)).map(([t, i]) => e("div", {
+			children: st(e.items, ({ at: e = "" }) => ae(e)).map(([e, r]) => M("div", {
 				class: "picks times",
 				role: "group",
-				"aria-label": t,
-				children: [e("b", {
+				"aria-label": e,
+				children: [M("b", {
 					class: "section",
-					children: t
-				}), i.map((t) => r ? e("button", {
+					children: e
+				}), r.map((e) => n ? M("button", {
 					type: "button",
 					class: "reply",
-					title: R(t.at ?? ""),
-					onClick: J(() => r({ picked: [t.id ?? ""] })),
-					children: li(t)
-				}, t.id) : e(ti, {
-					item: { title: li(t) },
-					isPicked: !!n?.picked?.includes(t.id ?? "")
-				}, t.id))]
-			}, t))
+					title: A(e.at ?? ""),
+					onClick: J(() => n({ picked: [e.id ?? ""] })),
+					children: li(e)
+				}, e.id) : M(q, {
+					item: { title: li(e) },
+					isPicked: !!t?.picked?.includes(e.id ?? "")
+				}, e.id))]
+			}, e))
 		});
 	},
 	cards: 
 	// src/conversation/content/Cards.tsx
-	function({ content: t, given: n, pick: r, pictures: i }) {
-		return e("ul", {
+	function({ content: e, given: t, pick: n, pictures: r }) {
+		return M("ul", {
 			class: "deck",
-			children: t.items.map(({ title: t, text: a, image: o, actions: s = [] }, c) => e("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => M("li", {
 				class: "slide",
 				children: [
-					i && e(oi, { url: o }),
-					e("b", {
+					r && M(oi, { url: a }),
+					M("b", {
 						dir: "auto",
-						children: t
+						children: e
 					}),
-					a && e("span", {
+					i && M("span", {
 						class: "soft",
 						dir: "auto",
-						children: e(K, { text: a })
+						children: M(G, { text: i })
 					}),
-					s.map(({ id: t = "", title: i = "", url: a }) => a ? e(ai, {
-						url: a,
-						title: i
-					}, i) : r ? e("button", {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? M(ai, {
+						url: i,
+						title: r
+					}, r) : n ? M("button", {
 						type: "button",
 						class: "reply",
-						onClick: J(() => r({ picked: [t] })),
-						children: i
-					}, t) : e(ti, {
-						item: { title: i },
-						isPicked: !!n?.picked?.includes(t)
-					}, t))
+						onClick: J(() => n({ picked: [e] })),
+						children: r
+					}, e) : M(q, {
+						item: { title: r },
+						isPicked: !!t?.picked?.includes(e)
+					}, e))
 				]
-			}, c))
+			}, s))
 		});
 	},
-	form: function({ content: t, given: n, pick: i }) {
-		let { items: a, button: o } = t;
-		return i ? e("form", {
+	form: function({ content: e, given: t, pick: n }) {
+		let { items: r, button: i } = e;
+		return n ? M("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
-				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), n = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(n).length && J(() => i({ values: n }))(e);
+				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
+				Object.keys(r).length && J(() => n({ values: r }))(e);
 			},
-			children: [a.map(({ id: t = "", title: n, text: i, input: a = "text", required: o = !1, choices: s }) => e(r, {
-				name: t,
-				label: n,
-				hint: i ?? (o ? void 0 : b("form.optional")),
-				required: o,
-				type: si[a] ?? "text",
-				inputMode: a === "number" ? "decimal" : void 0,
-				autocomplete: ci[a] ?? "on",
-				choices: a === "choice" ? s?.map((e) => ({
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: o }) => M(s, {
+				name: e,
+				label: t,
+				hint: n ?? (i ? void 0 : a("form.optional")),
+				required: i,
+				type: si[r] ?? "text",
+				inputMode: r === "number" ? "decimal" : void 0,
+				autocomplete: ci[r] ?? "on",
+				choices: r === "choice" ? o?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: b("form.choose")
-			}, t)), e(g, {
+				emptyLabel: a("form.choose")
+			}, e)), M(b, {
 				type: "submit",
 				primary: !0,
-				children: o || b("write.send")
+				children: i || a("write.send")
 			})]
-		}) : e("dl", {
+		}) : M("dl", {
 			class: "filled",
-			children: a.map(({ id: t = "", title: r }) => e("div", { children: [e("dt", {
+			children: r.map(({ id: e = "", title: n }) => M("div", { children: [M("dt", {
 				dir: "auto",
-				children: r
-			}), e("dd", {
+				children: n
+			}), M("dd", {
 				dir: "auto",
-				children: n?.values?.[t] ?? "…"
-			})] }, t))
+				children: t?.values?.[e] ?? "…"
+			})] }, e))
 		});
 	},
 	link: ni,
 	media: ni
 };
-function di({ content: t, given: n, pick: r, pictures: i = !1 }) {
-	let a = ui[t.type];
-	return a ? e(a, {
-		content: t,
-		given: n,
-		pick: r,
-		pictures: i
+function di({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = ui[e.type];
+	return i ? M(i, {
+		content: e,
+		given: t,
+		pick: n,
+		pictures: r
 	}) : null;
 }
-function ea({ event: t, model: n, customer: r }) {
-	let { content: i, seq: a } = t;
-	if (!i) return null;
-	let o = n.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === a && t !== "refused"), s = n.answers.value.get(a) ?? o?.frame.answer;
-	if (!r) return e(di, {
-		content: i,
-		given: s
+function ea({ event: e, model: t, customer: n }) {
+	let { content: r, seq: i } = e;
+	if (!r) return null;
+	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
+	if (!n) return M(di, {
+		content: r,
+		given: o
 	});
-	let c = r === "over" || !!s || i.type === "quick_replies" && n.hasSentSince(a);
-	return c && ![
+	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
+	return s && ![
 		"cards",
 		"link",
 		"media"
-	].includes(i.type) ? null : e(di, {
-		content: i,
-		given: s,
-		pick: c ? void 0 : (e) => r(it(i, e), {
-			to: a,
+	].includes(r.type) ? null : M(di, {
+		content: r,
+		given: o,
+		pick: s ? void 0 : (e) => n(at(r, e), {
+			to: i,
 			...e
 		}),
 		pictures: !0
 	});
 }
 // src/conversation/files/Attach.tsx
-function ta({ model: t, audience: n = "all", low: r = !1 }) {
-	let { files: i } = t, a = w(null), s = !!i?.limits.value?.allowed, c = w(n);
-	return c.current = n, o(() => void i?.loadLimits(), [i]), o(() => {
-		let e = a.current?.closest("section");
-		if (i && e && s) return ra(e, (e) => i.add(e, c.current));
-	}, [i, s]), !i || !s ? null : e(f, { children: [e("input", {
-		ref: a,
+function ta({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = w(null), o = !!r?.limits.value?.allowed, s = w(t);
+	return s.current = t, F(() => void r?.loadLimits(), [r]), F(() => {
+		let e = i.current?.closest("section");
+		if (r && e && o) return ra(e, (e) => r.add(e, s.current));
+	}, [r, o]), !r || !o ? null : M(f, { children: [M("input", {
+		ref: i,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		accept: i.limits.value?.types.join(","),
+		accept: r.limits.value?.types.join(","),
 		onChange: ({ currentTarget: e }) => {
-			i.add(e.files ?? [], n), e.value = "";
+			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), e(g, {
+	}), M(b, {
 		bare: !0,
-		small: r,
+		small: n,
 		class: "attach",
-		iconLabel: b("file.send"),
-		icon: d,
-		onClick: () => a.current?.click()
+		iconLabel: a("file.send"),
+		icon: m,
+		onClick: () => i.current?.click()
 	})] });
 }
 var na = (e) => [...e?.files ?? []];
@@ -550,123 +550,123 @@ var ia = [
 	415,
 	422
 ];
-function aa({ model: t }) {
-	let { files: n } = t;
-	return n?.uploads.value.length ? e("div", {
+function aa({ model: e }) {
+	let { files: t } = e;
+	return t?.uploads.value.length ? M("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": b("file.pending"),
-		children: n.uploads.value.map((n) => e(oa, {
-			upload: n,
-			model: t
-		}, n.id))
+		"aria-label": a("file.pending"),
+		children: t.uploads.value.map((t) => M(oa, {
+			upload: t,
+			model: e
+		}, t.id))
 	}) : null;
 }
-function oa({ upload: { id: t, file: r, sent: i, audience: a, error: o }, model: s }) {
-	let c = h(r.name), l = () => s.files?.cancel(t);
-	return e("div", {
-		class: `message mine last ${o ? "refused" : "sending"} ${a === "all" ? "" : "hushed"}`,
-		children: [e("div", {
+function oa({ upload: { id: t, file: n, sent: r, audience: i, error: o }, model: s }) {
+	let c = e(n.name), l = () => s.files?.cancel(t);
+	return M("div", {
+		class: `message mine last ${o ? "refused" : "sending"} ${i === "all" ? "" : "hushed"}`,
+		children: [M("div", {
 			class: "what file",
 			children: [
-				e(F, { size: "large" }),
-				e("span", {
+				M(P, { size: "large" }),
+				M("span", {
 					class: "cut grow",
 					dir: "auto",
-					children: r.name
+					children: n.name
 				}),
-				!o && e(g, {
+				!o && M(b, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: b("file.cancel", { file: c }),
-					icon: u,
+					iconLabel: a("file.cancel", { file: c }),
+					icon: d,
 					onClick: l
 				}),
-				!o && e("progress", {
-					max: r.size || 1,
-					value: i,
-					"aria-label": b("file.progress", { file: c })
+				!o && M("progress", {
+					max: n.size || 1,
+					value: r,
+					"aria-label": a("file.progress", { file: c })
 				})
 			]
-		}), o ? e("div", {
+		}), o ? M("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				e("p", { children: n(o) }),
-				!ia.includes(o.status ?? 0) && e(g, {
+				M("p", { children: rt(o) }),
+				!ia.includes(o.status ?? 0) && M(b, {
 					onClick: () => s.files?.retry(t),
-					children: b("file.again")
+					children: a("file.again")
 				}),
-				e(g, {
+				M(b, {
 					bare: !0,
 					onClick: l,
-					children: b("talk.throwAway")
+					children: a("talk.throwAway")
 				})
 			]
-		}) : e("span", {
+		}) : M("span", {
 			class: "at",
-			children: r.size > 0 && b("file.sent", {
-				sent: L(i),
-				all: L(r.size)
+			children: n.size > 0 && a("file.sent", {
+				sent: C(r),
+				all: C(n.size)
 			})
 		})]
 	});
 }
 // src/conversation/Pending.tsx
-function sa({ model: t, onEdit: r, explain: i = n, describeWrite: a = () => "", actions: o, id: s }) {
-	let c = t.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return e("div", {
+function sa({ model: e, onEdit: t, explain: n = rt, describeWrite: r = () => "", actions: i, id: o }) {
+	let s = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
+	return M("div", {
 		class: "pending",
-		id: s,
+		id: o,
 		role: "group",
-		"aria-label": b("talk.pending"),
-		children: c.map((n) => {
-			let s = n.frame.text ?? a(n), c = n.state === "refused";
-			return e("div", {
-				class: `message mine last ${n.state}`,
-				"data-id": n.frame.id,
+		"aria-label": a("talk.pending"),
+		children: s.map((o) => {
+			let s = o.frame.text ?? r(o), c = o.state === "refused";
+			return M("div", {
+				class: `message mine last ${o.state}`,
+				"data-id": o.frame.id,
 				children: [
-					e("div", {
+					M("div", {
 						class: "what",
 						...c ? { tabIndex: 0 } : {},
-						children: e("p", {
+						children: M("p", {
 							class: "text",
 							dir: "auto",
-							children: e(K, { text: n.frame.content ? z(s, n.frame.content) : s })
+							children: M(G, { text: o.frame.content ? R(s, o.frame.content) : s })
 						})
 					}),
-					c ? e(ca, {
-						entry: n,
-						reason: i(n.refusal ?? {}, n),
-						model: t,
-						onEdit: r
-					}) : e("span", {
+					c ? M(ca, {
+						entry: o,
+						reason: n(o.refusal ?? {}, o),
+						model: e,
+						onEdit: t
+					}) : M("span", {
 						class: "at state",
-						children: [e(ce, { size: "small" }), b("talk.sending")]
+						children: [M(ce, { size: "small" }), a("talk.sending")]
 					}),
-					o?.(n)
+					i?.(o)
 				]
-			}, n.frame.id);
+			}, o.frame.id);
 		})
 	});
 }
-function ca({ entry: t, reason: n, model: r, onEdit: i }) {
-	return e("div", {
+function ca({ entry: e, reason: t, model: n, onEdit: r }) {
+	return M("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			e("p", { children: n }),
-			t.frame.text !== void 0 && e(g, {
+			M("p", { children: t }),
+			e.frame.text !== void 0 && M(b, {
 				class: "take-back",
-				onClick: () => i(r.withdraw(t), t),
-				children: b("talk.takeBack")
+				onClick: () => r(n.withdraw(e), e),
+				children: a("talk.takeBack")
 			}),
-			e(g, {
+			M(b, {
 				bare: !0,
 				class: "throw-away",
-				onClick: () => r.withdraw(t),
-				children: b("talk.throwAway")
+				onClick: () => n.withdraw(e),
+				children: a("talk.throwAway")
 			})
 		]
 	});
@@ -677,70 +677,70 @@ var la = {
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function Y(e) {
-	return h(e?.nick || b("talk.someone"));
+function Y(t) {
+	return e(t?.nick || a("talk.someone"));
 }
-var ua = (e, t) => {
-	let n = (e, n) => {
-		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : b(e, { name: Y(r) });
+var ua = (t, n) => {
+	let r = (e, t) => {
+		let r = n.party(t);
+		return n.isMine(t) || !r || r.role === "flow" ? null : a(e, { name: Y(r) });
 	};
-	switch (e.type) {
-		case "joined": return n("talk.joined", e.party.party);
-		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
-		case "away": return n("talk.away", e.party);
-		case "back": return n("talk.back", e.party);
-		case "message_deleted": return b("talk.retracted");
-		case "closed": return b(la[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? b("talk.renamed", { name: h(e.nick) }) : e.kind === "file" ? b("talk.file", {
-			name: Y(t.party(e.by)),
-			file: h(e.name)
-		}) : (e.kind, null);
-		default: return e.type, null;
+	switch (t.type) {
+		case "joined": return r("talk.joined", t.party.party);
+		case "left": return t.reason === "closed" ? null : r("talk.left", t.party);
+		case "away": return r("talk.away", t.party);
+		case "back": return r("talk.back", t.party);
+		case "message_deleted": return a("talk.retracted");
+		case "closed": return a(la[t.why] ?? "talk.ended");
+		case "notice": return t.kind === "nick" ? a("talk.renamed", { name: e(t.nick) }) : t.kind === "file" ? a("talk.file", {
+			name: Y(n.party(t.by)),
+			file: e(t.name)
+		}) : (t.kind, null);
+		default: return t.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function da({ model: t }) {
-	return e("div", {
+function da({ model: e }) {
+	return M("div", {
 		class: "writing",
-		children: [...t.typists.value].map(([n, r]) => {
-			let i = t.parties.value.get(n);
-			return e("div", {
+		children: [...e.typists.value].map(([t, n]) => {
+			let r = e.parties.value.get(t);
+			return M("div", {
 				class: "message theirs last",
-				children: [e(m, {
-					name: i?.nick ?? "",
-					highlighted: i?.role !== "customer"
-				}), e("div", {
+				children: [M(v, {
+					name: r?.nick ?? "",
+					highlighted: r?.role !== "customer"
+				}), M("div", {
 					class: "what",
-					children: [e("span", {
+					children: [M("span", {
 						class: "unseen",
-						children: b("talk.typing", { name: Y(i) })
-					}), r ? e("span", {
+						children: a("talk.typing", { name: Y(r) })
+					}), n ? M("span", {
 						class: "preview",
 						dir: "auto",
-						children: r
-					}) : e("span", {
+						children: n
+					}) : M("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							e("i", {}),
-							e("i", {}),
-							e("i", {})
+							M("i", {}),
+							M("i", {}),
+							M("i", {})
 						]
 					})]
 				})]
-			}, n);
+			}, t);
 		})
 	});
 }
 // src/conversation/timeline/Author.tsx
-function eo({ label: t, by: n, model: r }) {
-	return t ? e("p", {
+function eo({ label: e, by: t, model: n }) {
+	return e ? M("p", {
 		class: "author",
-		children: t
-	}) : e("span", {
+		children: e
+	}) : M("span", {
 		class: "unseen",
-		children: [r.isMine(n) ? b("talk.you") : Y(r.parties.value.get(n ?? 0)), ": "]
+		children: [n.isMine(t) ? a("talk.you") : Y(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
@@ -750,84 +750,84 @@ var to = [
 	"image/gif",
 	"image/webp"
 ];
-function no({ event: t, model: n, isGone: r, whisper: i, author: a, isStaff: o, children: s }) {
-	let { name: c, bytes: l, mime: u, seq: d, by: f, at: p } = t, g = n.isMine(f), _ = N(!1), v = () => n.files?.link(d, !0).then(({ url: e }) => {
+function no({ event: t, model: n, isGone: r, whisper: o, author: s, isStaff: c, children: l }) {
+	let { name: u, bytes: d, mime: f, seq: p, by: m, at: h } = t, g = n.isMine(m), _ = y(!1), b = () => n.files?.link(p, !0).then(({ url: e }) => {
 		_.value = !1, location.assign(`${e}?download=1`);
-	}, () => _.value = !0), x = to.includes(u) && !!n.files && !_.value;
-	return e("div", {
-		class: `message shared last ${i ? "whisper" : g ? "mine" : `theirs ${n.party(f)?.role ?? ""}`}`,
-		"data-seq": d,
+	}, () => _.value = !0), x = to.includes(f) && !!n.files && !_.value;
+	return M("div", {
+		class: `message shared last ${o ? "whisper" : g ? "mine" : `theirs ${n.party(m)?.role ?? ""}`}`,
+		"data-seq": p,
 		"data-id": t.id,
 		children: [
-			i && e(de, {}),
-			!i && !g && e(m, {
-				name: n.party(f)?.nick ?? "",
+			o && M(de, {}),
+			!o && !g && M(v, {
+				name: n.party(m)?.nick ?? "",
 				highlighted: !0
 			}),
-			e("div", {
+			M("div", {
 				class: `what ${x && !r ? "picture" : "file"}`,
 				children: [
-					i ? e("b", { children: i }) : e(eo, {
-						label: a,
-						by: f,
+					o ? M("b", { children: o }) : M(eo, {
+						label: s,
+						by: m,
 						model: n
 					}),
-					r ? e("p", {
+					r ? M("p", {
 						class: "soft",
-						children: b("file.gone", { file: h(c) })
-					}) : x ? e(ro, {
-						seq: d,
-						name: c,
+						children: a("file.gone", { file: e(u) })
+					}) : x ? M(ro, {
+						seq: p,
+						name: u,
 						model: n,
 						onError: () => _.value = !0
-					}) : e("button", {
+					}) : M("button", {
 						type: "button",
 						class: "open",
-						onClick: v,
+						onClick: b,
 						disabled: !n.files,
 						children: [
-							e(F, { size: "large" }),
-							e("span", {
+							M(P, { size: "large" }),
+							M("span", {
 								class: "cut",
 								dir: "auto",
-								children: c
+								children: u
 							}),
-							e("span", {
+							M("span", {
 								class: "soft",
-								children: L(l)
+								children: C(d)
 							}),
-							n.files && e(k, {}),
-							n.files && e("span", {
+							n.files && M(ee, {}),
+							n.files && M("span", {
 								class: "unseen",
-								children: b("file.save")
+								children: a("file.save")
 							})
 						]
 					}),
-					s,
-					_.value && !r && e("p", {
+					l,
+					_.value && !r && M("p", {
 						class: "trouble",
-						children: b("file.trouble")
+						children: a("file.trouble")
 					})
 				]
 			}),
-			e("span", {
+			M("span", {
 				class: "at",
-				children: [!r && n.files?.through === "" && (g || o) && e(io, {
-					seq: d,
-					name: c,
+				children: [!r && n.files?.through === "" && (g || c) && M(io, {
+					seq: p,
+					name: u,
 					model: n
-				}), e("time", {
-					dateTime: p,
-					title: R(p),
-					children: y(p)
+				}), M("time", {
+					dateTime: h,
+					title: A(h),
+					children: i(h)
 				})]
 			})
 		]
 	});
 }
 function ro({ seq: t, name: n, model: r, onError: i }) {
-	let a = N(""), s = N(0), c = (e) => r.files?.link(t, e).then((e) => a.value = e.url, i);
-	o(() => void c(!1), [t]);
+	let o = y(""), s = y(0), c = (e) => r.files?.link(t, e).then((e) => o.value = e.url, i);
+	F(() => void c(!1), [t]);
 	let l = (e) => {
 		if (e.button > 1) return;
 		e.preventDefault();
@@ -835,168 +835,168 @@ function ro({ seq: t, name: n, model: r, onError: i }) {
 		n && (n.opener = null), r.files?.link(t, !0).then((e) => n ? n.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
 			n?.close(), i();
 		});
-	}, u = () => r.files?.link(t).then((e) => a.value = e.url, () => {});
-	return e("a", {
-		href: a.value || void 0,
+	}, u = () => r.files?.link(t).then((e) => o.value = e.url, () => {});
+	return M("a", {
+		href: o.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
 		onClick: l,
 		onAuxClick: l,
 		onPointerEnter: u,
 		onFocus: u,
-		"aria-label": b("file.open", { file: h(n) }),
-		children: e("img", {
-			src: a.value || void 0,
+		"aria-label": a("file.open", { file: e(n) }),
+		children: M("img", {
+			src: o.value || void 0,
 			alt: n,
 			onLoad: () => s.value = 0,
 			onError: () => {
-				a.value && (s.value += 1, s.value > 1 ? i() : c(!0));
+				o.value && (s.value += 1, s.value > 1 ? i() : c(!0));
 			}
 		})
 	});
 }
 function io({ seq: t, name: n, model: r }) {
-	let i = N(!1), a = () => {
+	let i = y(!1), o = () => {
 		i.value && r.files?.remove(t).catch(() => i.value = !1), i.value = !0;
 	};
-	return i.value ? e(g, {
+	return i.value ? M(b, {
 		small: !0,
 		class: "remove",
-		onClick: a,
+		onClick: o,
 		onBlur: () => i.value = !1,
-		children: b("file.sure")
-	}) : e(g, {
+		children: a("file.sure")
+	}) : M(b, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: b("file.remove", { file: h(n) }),
-		icon: u,
-		onClick: a
+		iconLabel: a("file.remove", { file: e(n) }),
+		icon: d,
+		onClick: o
 	});
 }
 // src/conversation/timeline/Day.tsx
-var ao = p(Date.now());
+var ao = I(Date.now());
 setInterval(() => {
 	new Date().getDate() !== new Date(ao.value).getDate() && (ao.value = Date.now());
 }, 3e4);
-function oo({ at: t }) {
-	return e("p", {
+function oo({ at: e }) {
+	return M("p", {
 		class: "day",
-		children: re(t, ao.value)
+		children: ae(e, ao.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function so({ event: t, model: n, original: r, shown: i = t.text }) {
-	let a = r && n.originals.value.get(t.seq), o = n.party(t.by)?.role, s = t.by === void 0 || o !== void 0 && o !== "customer";
-	return e(f, { children: [e(lr, {
-		text: a ? a.text : i,
-		markdown: s
-	}), a && e("p", {
+function so({ event: e, model: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return M(f, { children: [M(ur, {
+		text: i ? i.text : r,
+		markdown: o
+	}), i && M("p", {
 		class: "original",
-		children: r(a.until)
+		children: n(i.until)
 	})] });
 }
-var co = ({ at: t }) => e("time", {
-	dateTime: t,
-	title: R(t),
-	children: y(t)
+var co = ({ at: e }) => M("time", {
+	dateTime: e,
+	title: A(e),
+	children: i(e)
 });
-function lo({ row: n, model: r, customer: i, whisper: a, author: o, original: s }) {
-	let { event: c, mine: l, last: u } = n;
-	if (a !== null) return e(es, {
-		event: c,
-		to: a,
-		model: r,
-		original: s
+function lo({ row: e, model: n, customer: r, whisper: i, author: a, original: o }) {
+	let { event: s, mine: c, last: l } = e;
+	if (i !== null) return M(es, {
+		event: s,
+		to: i,
+		model: n,
+		original: o
 	});
-	let d = r.parties.value.get(c.by ?? 0), f = c.type === "message" ? c.content : void 0, p = c.type === "message" && e(ea, {
-		event: c,
-		model: r,
-		customer: i
-	}), h = !d || d.role === "bot" || d.role === "flow", g = l ? "mine" : `theirs ${!d || d.role === "flow" ? "system" : d.role}`;
-	return e("div", {
-		class: `message ${g} ${u ? "last" : ""}`,
-		"data-seq": c.seq,
-		"data-id": c.id,
+	let u = n.parties.value.get(s.by ?? 0), d = s.type === "message" ? s.content : void 0, f = s.type === "message" && M(ea, {
+		event: s,
+		model: n,
+		customer: r
+	}), p = !u || u.role === "bot" || u.role === "flow", m = c ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
+	return M("div", {
+		class: `message ${m} ${l ? "last" : ""}`,
+		"data-seq": s.seq,
+		"data-id": s.id,
 		children: [
-			!l && (u ? e(m, {
-				name: d?.nick ?? "",
-				highlighted: !h,
-				...h ? { icon: t } : {}
-			}) : e("span", { class: "face none" })),
-			e("div", {
+			!c && (l ? M(v, {
+				name: u?.nick ?? "",
+				highlighted: !p,
+				...p ? { icon: t } : {}
+			}) : M("span", { class: "face none" })),
+			M("div", {
 				class: "what",
 				children: [
-					e(eo, {
-						label: o,
-						by: c.by,
-						model: r
+					M(eo, {
+						label: a,
+						by: s.by,
+						model: n
 					}),
-					e(so, {
-						event: c,
-						model: r,
-						original: s,
-						shown: f ? z(c.text, f) : c.text
+					M(so, {
+						event: s,
+						model: n,
+						original: o,
+						shown: d ? R(s.text, d) : s.text
 					}),
-					!i && p
+					!r && f
 				]
 			}),
-			i && p,
-			e("span", {
+			r && f,
+			M("span", {
 				class: "at",
-				children: [l && e(uo, {
-					seq: c.seq,
-					model: r
-				}), e(co, { at: c.at })]
+				children: [c && M(uo, {
+					seq: s.seq,
+					model: n
+				}), M(co, { at: s.at })]
 			})
 		]
 	});
 }
-function uo({ seq: t, model: n }) {
-	let r = n.read.value >= t;
-	return e(f, { children: [e(r ? a : T, { size: "small" }), e("span", {
+function uo({ seq: e, model: t }) {
+	let n = t.read.value >= e;
+	return M(f, { children: [M(n ? c : T, { size: "small" }), M("span", {
 		class: "mark",
-		children: b(r ? "talk.read" : "talk.sent")
+		children: a(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function es({ event: t, to: n, ...r }) {
-	return e("div", {
-		class: `message whisper ${t.type}`,
-		"data-seq": t.seq,
-		"data-id": t.id,
+function es({ event: e, to: t, ...n }) {
+	return M("div", {
+		class: `message whisper ${e.type}`,
+		"data-seq": e.seq,
+		"data-id": e.id,
 		children: [
-			e(de, {}),
-			e("div", {
+			M(de, {}),
+			M("div", {
 				class: "what",
-				children: [e("b", { children: n }), e(so, {
-					event: t,
-					...r
+				children: [M("b", { children: t }), M(so, {
+					event: e,
+					...n
 				})]
 			}),
-			e("span", {
+			M("span", {
 				class: "at",
-				children: e(co, { at: t.at })
+				children: M(co, { at: e.at })
 			})
 		]
 	});
 }
-function ts({ event: t, model: n }) {
-	let { url: r } = t;
-	return e("p", {
+function ts({ event: e, model: t }) {
+	let { url: n } = e;
+	return M("p", {
 		class: "event",
-		"data-seq": t.seq,
+		"data-seq": e.seq,
 		children: [
-			b("talk.shared", { name: n.isMine(t.by) ? b("talk.you") : Y(n.parties.value.get(t.by ?? 0)) }),
+			a("talk.shared", { name: t.isMine(e.by) ? a("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(r) ? e("a", {
-				href: r,
+			/^https?:\/\//i.test(n) ? M("a", {
+				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
-				children: r
-			}) : e("span", {
+				children: n
+			}) : M("span", {
 				dir: "auto",
-				children: r
+				children: n
 			})
 		]
 	});
@@ -1007,7 +1007,7 @@ function ns(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
 		let e = rs(s, t, n, a);
-		e && (o && A(o.at, s.at) === 0 || i.push({
+		e && (o && nt(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
@@ -1052,169 +1052,169 @@ function is(e, t) {
 }
 // src/conversation/timeline/Timeline.tsx
 var Z = 120, as = 80;
-function os({ model: t, events: n = t.events, Row: r = ss, describe: a = ua, whisper: s, author: l, original: u, customer: d, unread: f, pinned: p = 0, id: m, children: h }) {
-	let g = w(null), v = w(!0), y = w(0), x = w(0), S = N(Z), C = !!d, T = _(() => i(() => (t.parties.value, ns(C ? et(n.value) : n.value, {
-		model: t,
-		describe: (e) => a(e, t),
-		unread: f
+function os({ model: e, events: t = e.events, Row: r = ss, describe: i = ua, whisper: o, author: s, original: c, customer: l, unread: u, pinned: d = 0, id: f, children: p }) {
+	let m = w(null), h = w(!0), _ = w(0), v = w(0), b = y(Z), x = !!l, S = n(() => g(() => (e.parties.value, ns(x ? tt(t.value) : t.value, {
+		model: e,
+		describe: (t) => i(t, e),
+		unread: u
 	}))), [
+		e,
 		t,
-		n,
-		a,
-		f,
-		C
-	]), E = _(() => i(() => t.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [t]).value, D = T.value.slice(-S.value - p), O = D.length < T.value.length, k = () => {
-		let { current: e } = g;
-		e && v.current && !p && (e.scrollTop = e.scrollHeight);
-	}, A = () => {
-		let { current: e } = g;
-		e && O && (x.current = e.scrollHeight - e.scrollTop, S.value += Z);
+		i,
+		u,
+		x
+	]), C = n(() => g(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, T = S.value.slice(-b.value - d), D = T.length < S.value.length, ee = () => {
+		let { current: e } = m;
+		e && h.current && !d && (e.scrollTop = e.scrollHeight);
+	}, O = () => {
+		let { current: e } = m;
+		e && D && (v.current = e.scrollHeight - e.scrollTop, b.value += Z);
 	};
-	return c(() => {
-		g.current && x.current && (g.current.scrollTop = g.current.scrollHeight - x.current), x.current = 0;
-	}, [S.value]), c(() => {
-		E && (v.current = !0);
-	}, [E]), c(k), c(() => void (W.peek() ? Promise.resolve() : or ??= sr()), []), o(() => {
-		let { current: e } = g;
+	return E(() => {
+		m.current && v.current && (m.current.scrollTop = m.current.scrollHeight - v.current), v.current = 0;
+	}, [b.value]), E(() => {
+		C && (h.current = !0);
+	}, [C]), E(ee), E(() => void (U.peek() ? Promise.resolve() : sr ??= cr()), []), F(() => {
+		let { current: e } = m;
 		if (!e) return;
-		let t = new ResizeObserver(k);
+		let t = new ResizeObserver(ee);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [p]), e("section", {
+	}, [d]), M("section", {
 		class: "roll",
-		ref: g,
+		ref: m,
 		onScroll: () => {
-			let { current: e } = g;
+			let { current: e } = m;
 			if (!e) return;
-			let t = e.scrollTop < y.current;
-			y.current = e.scrollTop;
+			let t = e.scrollTop < _.current;
+			_.current = e.scrollTop;
 			let n = e.scrollHeight - e.scrollTop - e.clientHeight < as;
-			v.current = n || v.current && !t, e.scrollTop < as ? A() : v.current && S.value > Z && (S.value = Z);
+			h.current = n || h.current && !t, e.scrollTop < as ? O() : h.current && b.value > Z && (b.value = Z);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": b("talk.messages"),
-		children: e("div", {
-			class: l ? "flow authored" : "flow",
+		"aria-label": a("talk.messages"),
+		children: M("div", {
+			class: s ? "flow authored" : "flow",
 			children: [
-				O && e("button", {
+				D && M("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: A,
-					children: b("talk.earlier")
+					onClick: O,
+					children: a("talk.earlier")
 				}),
-				e("div", {
+				M("div", {
 					class: "log",
-					id: m,
+					id: f,
 					role: "log",
-					"aria-label": b("talk.messages"),
+					"aria-label": a("talk.messages"),
 					"aria-relevant": "additions",
-					children: D.map((n) => e(r, {
-						row: n,
-						model: t,
-						whisper: s,
-						author: l,
-						original: u,
-						customer: d
-					}, n.key))
+					children: T.map((t) => M(r, {
+						row: t,
+						model: e,
+						whisper: o,
+						author: s,
+						original: c,
+						customer: l
+					}, t.key))
 				}),
-				h
+				p
 			]
 		})
 	});
 }
-function ss({ row: t, model: n, whisper: r, author: i, original: a, customer: o }) {
-	switch (t.kind) {
-		case "day": return e(oo, { at: t.at });
-		case "new": return e("p", {
+function ss({ row: e, model: t, whisper: n, author: r, original: i, customer: o }) {
+	switch (e.kind) {
+		case "day": return M(oo, { at: e.at });
+		case "new": return M("p", {
 			class: "fresh",
-			children: b("talk.new")
+			children: a("talk.new")
 		});
-		case "line": return e("p", {
-			class: `event ${t.event.type}`,
-			"data-seq": t.event.seq,
-			children: t.text
+		case "line": return M("p", {
+			class: `event ${e.event.type}`,
+			"data-seq": e.event.seq,
+			children: e.text
 		});
-		case "link": return e(ts, {
-			event: t.event,
-			model: n
+		case "link": return M(ts, {
+			event: e.event,
+			model: t
 		});
-		case "file": return e(no, {
-			event: t.event,
-			isGone: t.isGone,
-			model: n,
-			isStaff: !!r,
-			author: i?.(t.event, n),
-			whisper: r?.(t, n) ?? null
+		case "file": return M(no, {
+			event: e.event,
+			isGone: e.isGone,
+			model: t,
+			isStaff: !!n,
+			author: r?.(e.event, t),
+			whisper: n?.(e, t) ?? null
 		});
-		case "message": return e(lo, {
-			row: t,
-			model: n,
+		case "message": return M(lo, {
+			row: e,
+			model: t,
 			customer: o,
-			whisper: r?.(t, n) ?? null,
-			author: i?.(t.event, n),
-			original: a
+			whisper: n?.(e, t) ?? null,
+			author: r?.(e.event, t),
+			original: i
 		});
 	}
 }
 // src/conversation/staff.ts
 var cs = (e, t) => {
 	switch (e.type) {
-		case "queued": return I("event.queued", { queue: e.queue });
-		case "offered": return I("event.offered", { agent: e.agent });
-		case "assigned": return I("event.assigned", { agent: e.agent });
-		case "concluded": return I("event.concluded", { agent: e.agent });
-		case "transferred": return I("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return I("event.disposition", { code: e.code });
-		case "data": return I("event.data", { data: ls(e.set) });
-		case "idle_alert": return I("event.idle");
-		case "stopped": return I("event.stopped");
+		case "queued": return N("event.queued", { queue: e.queue });
+		case "offered": return N("event.offered", { agent: e.agent });
+		case "assigned": return N("event.assigned", { agent: e.agent });
+		case "concluded": return N("event.concluded", { agent: e.agent });
+		case "transferred": return N("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return N("event.disposition", { code: e.code });
+		case "data": return N("event.data", { data: ls(e.set) });
+		case "idle_alert": return N("event.idle");
+		case "stopped": return N("event.stopped");
 		default: return e.type, ua(e, t);
 	}
-}, ls = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${h(String(t))}`).join(", "), us = (e) => I("talk.original", { time: y(e) });
-function ds(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? h(r) : Y(n);
-	return e.type === "note" ? n || r ? I("event.noteFrom", { name: i }) : I("event.note") : typeof e.audience == "object" ? I("event.toOne", {
-		name: i,
-		only: Y(t.party(e.audience.only))
-	}) : e.audience === "staff" ? I("event.toColleagues", { name: i }) : e.audience === "supervisors" ? I("event.toSupervisors", { name: i }) : null;
+}, ls = (t = {}) => Object.entries(t).map(([t, n]) => `${t} = ${e(String(n))}`).join(", "), us = (e) => N("talk.original", { time: i(e) });
+function ds(t, n) {
+	let r = n.party(t.by), i = t.by_staff ?? t.by_integration, a = !r && i ? e(i) : Y(r);
+	return t.type === "note" ? r || i ? N("event.noteFrom", { name: a }) : N("event.note") : typeof t.audience == "object" ? N("event.toOne", {
+		name: a,
+		only: Y(n.party(t.audience.only))
+	}) : t.audience === "staff" ? N("event.toColleagues", { name: a }) : t.audience === "supervisors" ? N("event.toSupervisors", { name: a }) : null;
 }
 // src/staff/describeCenter.ts
-function ec(e, t) {
-	switch (e.type) {
-		case "identified": return sc(e, t);
+function ec(t, n) {
+	switch (t.type) {
+		case "identified": return sc(t, n);
 		case "consult_requested": {
-			let n = rc(e, t), r = I(`event.invited.${e.mode}`, {
-				from: n,
-				to: nc(e.target)
+			let r = rc(t, n), i = N(`event.invited.${t.mode}`, {
+				from: r,
+				to: nc(t.target)
 			});
-			return e.note ? `${r}: ${h(e.note)}` : r;
+			return t.note ? `${i}: ${e(t.note)}` : i;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return ic(e, t)?.mode === "consult" ? I("event.consultBegan", { name: P(e.agent) }) : null;
-		case "consult_ended": return lc(e, t);
+		case "consult_accepted": return ic(t, n)?.mode === "consult" ? N("event.consultBegan", { name: _(t.agent) }) : null;
+		case "consult_ended": return lc(t, n);
 		case "parked": {
-			let t = I(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: R(e.due) });
-			return e.workbin ? `${t} (${s(e.workbin)})` : t;
+			let e = N(t.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: A(t.due) });
+			return t.workbin ? `${e} (${h(t.workbin)})` : e;
 		}
-		case "unparked": return e.why === "pull" ? null : I(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "unparked": return t.why === "pull" ? null : N(t.why === "message" || t.why === "due" ? `event.unparked.${t.why}` : "event.unparked");
 		case "tags_changed": {
-			let t = [...e.added.map((e) => `+${E(e)}`), ...e.removed.map((e) => `−${E(e)}`)];
-			return I(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+			let e = [...t.added.map((e) => `+${u(e)}`), ...t.removed.map((e) => `−${u(e)}`)];
+			return N(t.of === "contact" ? "event.contactTags" : "event.tags", { changes: e.join(", ") });
 		}
-		case "reply_deadline_missed": return I(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		default: return e.type, tc(e, t);
+		case "reply_deadline_missed": return N(t.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		default: return t.type, tc(t, n);
 	}
 }
 function tc(e, t) {
-	if (e.type === "assigned" && e.via) return I(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: P(e.agent) });
+	if (e.type === "assigned" && e.via) return N(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: _(e.agent) });
 	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && ac(e, t)) || e.type === "joined" && oc(e.party, t) || e.type === "left" && oc(t.party(e.party), t)) return null;
 }
-var nc = (e) => h("agent" in e ? P(e.agent) : v(e.queue));
-function rc({ by: e, by_staff: t, by_integration: n }, r) {
-	return h(r.party(e)?.nick || (t ? P(t) : n) || I("role.system"));
+var nc = (t) => e("agent" in t ? _(t.agent) : L(t.queue));
+function rc({ by: t, by_staff: n, by_integration: r }, i) {
+	return e(i.party(t)?.nick || (n ? _(n) : r) || N("role.system"));
 }
 function Q(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
@@ -1222,7 +1222,7 @@ function Q(e, t, n) {
 var ic = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), ac = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, oc = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
 function sc(e, t) {
 	let n = Q(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : I("event.relinked") : I(e.verified ? "event.identifiedVerified" : "event.identified");
+	return n ? n.contact_id === e.contact_id ? null : N("event.relinked") : N(e.verified ? "event.identifiedVerified" : "event.identified");
 }
 var cc = {
 	declined: "event.invitationDeclined",
@@ -1233,7 +1233,7 @@ function lc(e, t) {
 	let n = ic(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
 	let r = Q(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? I("event.consultEnded", { name: P(r.agent) }) : null : I(cc[e.why] ?? "event.invitationCancelled", { name: nc(n.target) });
+	return r ? n.mode === "consult" ? N("event.consultEnded", { name: _(r.agent) }) : null : N(cc[e.why] ?? "event.invitationCancelled", { name: nc(n.target) });
 }
 // src/staff/describe.ts
 var uc = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
@@ -1241,27 +1241,27 @@ function dc(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: v(e.queue)
+			queue: L(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: P(e.agent)
+			agent: _(e.agent)
 		};
 		case "transferred": {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: C(n.step, uc(t)) }
+				to: { step: D(n.step, uc(t)) }
 			} : {
 				...e,
-				to: "agent" in n ? { agent: P(n.agent) } : { queue: v(n.queue) }
+				to: "agent" in n ? { agent: _(n.agent) } : { queue: L(n.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: nt(e.code)
+			code: r(e.code)
 		};
 		default: return e;
 	}
@@ -1270,9 +1270,9 @@ var el = ["offered", "assigned"], tl = (e, t) => {
 	let n = ec(e, t);
 	return n === void 0 ? el.includes(e.type) ? null : cs(dc(e, t), t) : n;
 };
-function nl({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? P(t) : n);
-	return [a !== "flow" && (a !== "customer" || o !== "Customer") && o && h(o), I(`role.${a}`)].filter(Boolean).join(" · ");
+function nl({ by: t, by_staff: n, by_integration: r }, i) {
+	let a = i.parties.value.get(t ?? 0), o = a?.role ?? (n ? "agent" : r ? "integration" : "flow"), s = a?.nick || (n ? _(n) : r);
+	return [o !== "flow" && (o !== "customer" || s !== "Customer") && s && e(s), N(`role.${o}`)].filter(Boolean).join(" · ");
 }
 // src/staff/parts/Choose.tsx
 var rl = 50;
@@ -1284,154 +1284,154 @@ function $(e, t) {
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
 var il = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => j(e) === j(t)));
-function al({ name: t, label: n, choices: r, text: i, onText: a, hint: o, trouble: s }) {
-	let l = S(), u = w(null), d = w(null), f = N(!1), p = N(0), m = N(!1), h = !m.value && il(r, i) !== void 0, g = $(r, h ? "" : i).slice(0, rl), _ = (e) => {
-		f.value = e && r.length > 0, p.value = Math.max(0, h ? g.findIndex(({ label: e }) => e === i) : 0);
-	}, v = (e) => e === i ? g[p.value] : $(r, e)[0], y = (e) => {
-		e && a(e.label), m.value = !1, f.value = !1;
+function al({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = l(), c = w(null), u = w(null), d = y(!1), f = y(0), p = y(!1), m = !p.value && il(n, r) !== void 0, h = $(n, m ? "" : r).slice(0, rl), g = (e) => {
+		d.value = e && n.length > 0, f.value = Math.max(0, m ? h.findIndex(({ label: e }) => e === r) : 0);
+	}, _ = (e) => e === r ? h[f.value] : $(n, e)[0], v = (e) => {
+		e && i(e.label), p.value = !1, d.value = !1;
 	};
-	return c(() => {
-		u.current && u.current.value !== i && (u.current.value = i);
-	}, [i]), c(() => {
-		let { current: e } = d, { current: t } = u;
-		if (!e || !t || (e.togglePopover(f.value), !f.value)) return;
+	return E(() => {
+		c.current && c.current.value !== r && (c.current.value = r);
+	}, [r]), E(() => {
+		let { current: e } = u, { current: t } = c;
+		if (!e || !t || (e.togglePopover(d.value), !d.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
 		Object.assign(e.style, {
 			left: `${n.left}px`,
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), e("div", {
+	}), M("div", {
 		class: "labelled choose",
 		children: [
-			e("label", {
+			M("label", {
 				class: "label",
-				for: l,
-				children: n
+				for: s,
+				children: t
 			}),
-			e("input", {
-				ref: u,
-				id: l,
-				name: t,
+			M("input", {
+				ref: c,
+				id: s,
+				name: e,
 				class: "field",
 				role: "combobox",
 				autocomplete: "off",
 				dir: "auto",
-				placeholder: o,
-				"aria-expanded": f.value,
-				"aria-controls": `${l}-list`,
+				placeholder: a,
+				"aria-expanded": d.value,
+				"aria-controls": `${s}-list`,
 				"aria-autocomplete": "list",
-				"aria-activedescendant": f.value && g[p.value] ? `${l}-${p.value}` : void 0,
-				"aria-invalid": s ? !0 : void 0,
-				"aria-describedby": s ? `${l}-trouble` : void 0,
+				"aria-activedescendant": d.value && h[f.value] ? `${s}-${f.value}` : void 0,
+				"aria-invalid": o ? !0 : void 0,
+				"aria-describedby": o ? `${s}-trouble` : void 0,
 				onInput: ({ currentTarget: e }) => {
-					m.value = !0, a(e.value), _(!0), p.value = 0;
+					p.value = !0, i(e.value), g(!0), f.value = 0;
 				},
 				onClick: () => {
-					m.value = !1, _(!0);
+					p.value = !1, g(!0);
 				},
-				onBlur: () => _(!1),
+				onBlur: () => g(!1),
 				onKeyDown: (e) => {
 					let t = {
 						ArrowDown: 1,
 						ArrowUp: -1
 					}[e.key];
-					if (t) f.value ? p.value = (p.value + t + g.length) % Math.max(1, g.length) : _(!0);
-					else if (e.key === "Enter" && f.value && v(e.currentTarget.value)) y(v(e.currentTarget.value));
-					else if (e.key === "Escape" && f.value) f.value = !1;
+					if (t) d.value ? f.value = (f.value + t + h.length) % Math.max(1, h.length) : g(!0);
+					else if (e.key === "Enter" && d.value && _(e.currentTarget.value)) v(_(e.currentTarget.value));
+					else if (e.key === "Escape" && d.value) d.value = !1;
 					else return;
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			e("div", {
-				id: `${l}-list`,
-				ref: d,
+			M("div", {
+				id: `${s}-list`,
+				ref: u,
 				popover: "manual",
 				role: "listbox",
-				"aria-label": n,
+				"aria-label": t,
 				class: "menu choices",
-				children: [g.map((t, n) => e("div", {
-					id: `${l}-${n}`,
+				children: [h.map((e, t) => M("div", {
+					id: `${s}-${t}`,
 					role: "option",
 					tabIndex: -1,
-					"aria-selected": n === p.value,
-					"data-value": t.value,
+					"aria-selected": t === f.value,
+					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => y(t),
-					children: [e("span", {
+					onClick: () => v(e),
+					children: [M("span", {
 						class: "cut",
 						dir: "auto",
-						children: t.label
-					}), e("span", {
+						children: e.label
+					}), M("span", {
 						class: "soft small-text cut",
-						children: t.hint ?? t.group
+						children: e.hint ?? e.group
 					})]
-				}, t.value + t.group)), g.length === 0 && e("div", {
+				}, e.value + e.group)), h.length === 0 && M("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: I("choose.none")
+					children: N("choose.none")
 				})]
 			}),
-			s && e("p", {
+			o && M("p", {
 				class: "trouble",
-				id: `${l}-trouble`,
+				id: `${s}-trouble`,
 				role: "alert",
-				children: s
+				children: o
 			})
 		]
 	});
 }
 // src/staff/parts/Tags.tsx
 var ol = 12;
-function sl({ label: t, addLabel: n, tags: r, available: i, onChange: a, id: o }) {
-	let s = N(""), c = i.filter((e) => !r.includes(e)).map((e) => ({
+function sl({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }) {
+	let o = y(""), s = r.filter((e) => !n.includes(e)).map((e) => ({
 		value: e,
-		label: E(e)
-	})), l = a && c.length > 0;
-	if (r.length === 0 && !l) return null;
-	let d = $(c, s.value).slice(0, ol), f = (e, t) => {
-		e && (t.closest("[popover]")?.hidePopover(), s.value = "", a?.({ add: [e] }));
+		label: u(e)
+	})), c = i && s.length > 0;
+	if (n.length === 0 && !c) return null;
+	let l = $(s, o.value).slice(0, ol), f = (e, t) => {
+		e && (t.closest("[popover]")?.hidePopover(), o.value = "", i?.({ add: [e] }));
 	};
-	return e("div", {
+	return M("div", {
 		class: "tags",
 		role: "group",
-		"aria-label": t,
-		children: [r.map((t) => e("span", {
+		"aria-label": e,
+		children: [n.map((e) => M("span", {
 			class: "chip",
-			children: [E(t), a && e("button", {
+			children: [u(e), i && M("button", {
 				type: "button",
-				"aria-label": I("tags.remove", { tag: E(t) }),
-				onClick: () => a({ remove: [t] }),
-				children: e(u, { size: "small" })
+				"aria-label": N("tags.remove", { tag: u(e) }),
+				onClick: () => i({ remove: [e] }),
+				children: M(d, { size: "small" })
 			})]
-		}, t)), l && e(te, {
-			...o ? { id: o } : {},
-			label: n,
-			icon: tt,
+		}, e)), c && M(ie, {
+			...a ? { id: a } : {},
+			label: t,
+			icon: S,
 			worded: !0,
 			children: [
-				e("input", {
+				M("input", {
 					class: "field",
-					"aria-label": I("tags.find"),
-					placeholder: I("tags.find"),
-					value: s.value,
-					onInput: ({ currentTarget: e }) => s.value = e.value,
+					"aria-label": N("tags.find"),
+					placeholder: N("tags.find"),
+					value: o.value,
+					onInput: ({ currentTarget: e }) => o.value = e.value,
 					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), f($(c, e.currentTarget.value)[0]?.value, e.currentTarget));
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), f($(s, e.currentTarget.value)[0]?.value, e.currentTarget));
 					}
 				}),
-				d.map(({ value: t, label: n }) => e(g, {
+				l.map(({ value: e, label: t }) => M(b, {
 					bare: !0,
 					small: !0,
-					onClick: ({ currentTarget: e }) => f(t, e),
-					children: n
-				}, t)),
-				d.length === 0 && e("p", {
+					onClick: ({ currentTarget: t }) => f(e, t),
+					children: t
+				}, e)),
+				l.length === 0 && M("p", {
 					class: "soft",
-					children: I("choose.none")
+					children: N("choose.none")
 				})
 			]
 		})]
@@ -1439,15 +1439,15 @@ function sl({ label: t, addLabel: n, tags: r, available: i, onChange: a, id: o }
 }
 // src/staff/record.ts
 async function cl(e, t = "") {
-	let { events: n } = await le("GET /v1/records/{session}/transcript", {
+	let { events: n } = await p("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new oe({
+	}), r = new se({
 		session: e,
-		store: new ee("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === D.peek()?.agent,
-		token: () => D.peek()?.token ?? "",
+		store: new ue("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === te.peek()?.agent,
+		token: () => te.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
@@ -1455,4 +1455,4 @@ async function cl(e, t = "") {
 	for (let e of n) r.receive({ event: e });
 	return r;
 }
-export { rn as C, at as D, z as E, ur as S, st as T, aa as _, il as a, K as b, nc as c, os as d, ss as f, sa as g, Y as h, $ as i, us as l, da as m, sl as n, nl as o, no as p, al as r, tl as s, cl as t, ds as u, ta as v, en as w, lr as x, di as y };
+export { an as C, ot as D, R as E, dr as S, ct as T, aa as _, il as a, G as b, nc as c, os as d, ss as f, sa as g, Y as h, $ as i, us as l, da as m, sl as n, nl as o, no as p, al as r, tl as s, cl as t, ds as u, ta as v, tn as w, ur as x, di as y };

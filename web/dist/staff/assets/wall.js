@@ -1,4 +1,4 @@
-import { A as e, An as t, At as n, Dt as r, Ft as i, Gn as a, Kn as o, Lt as s, Rn as c, Rt as l, S as u, Xt as d, a as f, cn as p, en as m, fn as h, i as g, jn as _, k as v, kn as y, n as b, o as x, qn as S, qt as C, s as w, t as T, vn as E } from "./shared.js";
+import { A as e, Bn as t, It as n, Jn as r, Jt as i, Mn as a, Nn as o, Ot as s, Rt as c, S as l, Yn as u, Zt as d, a as f, i as p, jn as m, jt as h, k as g, ln as _, n as v, o as y, pn as b, qn as x, s as S, t as C, tn as w, yn as T, zt as E } from "./shared.js";
 import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
 var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
@@ -10,45 +10,45 @@ function F(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: T(r.map((e) => e.service_level_target / 100)),
+		target: C(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, t) => e.toLocaleString(y.value, {
+var I = (e, t) => e.toLocaleString(m.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
 function L({ queues: e }) {
-	let t = F(e), { target: r, asaMs: i } = t, a = u(() => C("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => n("div", {
+	let t = F(e), { target: n, asaMs: r } = t, a = l(() => i("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => h("div", {
 		"data-metric": e,
-		children: [n("dt", { children: O(`today.${e}`) }), n("dd", { children: t[e].toLocaleString(y.value) })]
+		children: [h("dt", { children: O(`today.${e}`) }), h("dd", { children: t[e].toLocaleString(m.value) })]
 	});
-	return n("section", {
+	return h("section", {
 		class: "card today",
-		children: [n("h2", { children: [O("today.title"), a?.sample && n("small", { children: O("today.sample") })] }), n("dl", { children: [
+		children: [h("h2", { children: [O("today.title"), a?.sample && h("small", { children: O("today.sample") })] }), h("dl", { children: [
 			o("offered"),
 			o("answered"),
 			o("abandoned"),
-			n("div", {
+			h("div", {
 				"data-metric": "service_level",
-				children: [n("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), n("dd", { children: n(R, { queues: e }) })]
+				children: [h("dt", { children: n === null ? O("today.level") : O("today.levelTarget", { target: I(n, 0) }) }), h("dd", { children: h(R, { queues: e }) })]
 			}),
-			n("div", {
+			h("div", {
 				"data-metric": "asa",
-				children: [n("dt", { children: O("today.asa") }), n("dd", { children: i === null ? "–" : E(Math.round(i / 1e3)) })]
+				children: [h("dt", { children: O("today.asa") }), h("dd", { children: r === null ? "–" : T(Math.round(r / 1e3)) })]
 			})
 		] })]
 	});
 }
 function R({ queues: e }) {
-	let { serviceLevel: t, target: i } = F(e), a = b(t, i);
-	return n("span", {
-		class: `time ${a}`,
+	let { serviceLevel: t, target: n } = F(e), r = v(t, n);
+	return h("span", {
+		class: `time ${r}`,
 		children: [
-			a && n(r, {}),
+			r && h(s, {}),
 			t === null ? "–" : I(t, 1),
-			a && n("span", {
+			r && h("span", {
 				class: "unseen",
 				children: [", ", O("today.missed")]
 			})
@@ -57,30 +57,30 @@ function R({ queues: e }) {
 }
 // src/watch/wall/Wall.tsx
 var z = 8;
-function B({ who: t }) {
-	let r = _(null), o = c(() => {
-		let e = new f(t, {
-			store: new m("sessionStorage", "holdfast.wall."),
+function B({ who: r }) {
+	let a = o(null), s = t(() => {
+		let e = new f(r, {
+			store: new w("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (r.value = e.board);
+				e.board && (a.value = e.board);
 			},
 			onConnect: () => {
-				s(), e.send({
+				c(), e.send({
 					op: "follow",
-					id: p(),
+					id: _(),
 					what: "board"
 				});
 			}
 		});
 		return e;
 	}, []);
-	a(() => {
-		o.start();
+	x(() => {
+		s.start();
 		let t = [
-			e(() => o.lastReceivedAt),
+			e(() => s.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					P(e, new Date()) && await C("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					P(e, new Date()) && await i("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -92,116 +92,116 @@ function B({ who: t }) {
 			}()
 		];
 		return () => {
-			o.stop();
+			s.stop();
 			for (let e of t) e();
 		};
 	}, []);
-	let l = g.value.unit ?? "", u = i.value?.units.find((e) => e.unit === l)?.title || l;
-	return n("main", {
-		class: `wall ${v.value ? "" : "lost"}`,
+	let l = p.value.unit ?? "", u = n.value?.units.find((e) => e.unit === l)?.title || l;
+	return h("main", {
+		class: `wall ${g.value ? "" : "lost"}`,
 		children: [
-			n("h1", {
+			h("h1", {
 				class: "unseen",
 				children: O("wall.title")
 			}),
-			r.value ? n(V, { board: j(r.value, l) }) : n("p", {
+			a.value ? h(V, { board: j(a.value, l) }) : h("p", {
 				role: "status",
 				children: O("board.waits")
 			}),
-			n("footer", { children: [
-				n(w, {}),
-				n("span", { class: "grow" }),
-				n("span", { children: u || O("wall.everything") })
+			h("footer", { children: [
+				h(S, {}),
+				h("span", { class: "grow" }),
+				h("span", { children: u || O("wall.everything") })
 			] })
 		]
 	});
 }
 function V({ board: e }) {
 	let t = e.today?.queues;
-	return n(o, { children: [
-		n(k, {
+	return h(r, { children: [
+		h(k, {
 			board: e,
 			trend: {}
 		}),
-		t && n(L, { queues: t }),
-		n("section", {
+		t && h(L, { queues: t }),
+		h("section", {
 			class: "card",
-			children: n("table", { children: [n("thead", { children: n("tr", { children: [
-				n("th", {
+			children: h("table", { children: [h("thead", { children: h("tr", { children: [
+				h("th", {
 					scope: "col",
 					children: O("queues.name")
 				}),
-				n("th", {
+				h("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.line")
 				}),
-				n("th", {
+				h("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.longest")
 				}),
-				n("th", {
+				h("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.room")
 				}),
-				t && n(o, { children: [n("th", {
+				t && h(r, { children: [h("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueOffered")
-				}), n("th", {
+				}), h("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueLevel")
 				})] })
-			] }) }), n("tbody", { children: A(e.queues).slice(0, z).map((e) => n(H, {
+			] }) }), h("tbody", { children: A(e.queues).slice(0, z).map((e) => h(H, {
 				row: e,
 				today: t?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: e, waiting: t, longest_since: r, ready: i }, today: a }) {
-	let s = D(r);
-	return n("tr", {
-		class: s.heat,
+function H({ row: { queue: e, waiting: t, longest_since: n, ready: i }, today: a }) {
+	let o = D(n);
+	return h("tr", {
+		class: o.heat,
 		children: [
-			n("th", {
+			h("th", {
 				scope: "row",
-				children: [n("span", {
-					class: `tide ${s.heat}`,
-					style: { "--t": s.part }
-				}), n("span", {
+				children: [h("span", {
+					class: `tide ${o.heat}`,
+					style: { "--t": o.part }
+				}), h("span", {
 					dir: "auto",
-					children: l(e)
+					children: E(e)
 				})]
 			}),
-			n("td", {
+			h("td", {
 				class: "n",
 				children: t
 			}),
-			n("td", {
+			h("td", {
 				class: "n time",
-				children: r ? E(s.seconds) : "–"
+				children: n ? T(o.seconds) : "–"
 			}),
-			n("td", {
+			h("td", {
 				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
 				children: i
 			}),
-			a && n(o, { children: [n("td", {
+			a && h(r, { children: [h("td", {
 				class: "n",
 				children: a[0]?.offered ?? 0
-			}), n("td", {
+			}), h("td", {
 				class: "n",
-				children: n(R, { queues: a })
+				children: h(R, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var U = document.getElementById("page");
-await t(navigator.languages, h), U && S(n(function() {
+await a(navigator.languages, b), U && u(h(function() {
 	let e = d.value;
-	return e ? n(B, { who: e }, e.agent) : n(x, {});
+	return e ? h(B, { who: e }, e.agent) : h(y, {});
 }, {}), U);

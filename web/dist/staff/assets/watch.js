@@ -1,134 +1,134 @@
-import { An as e, At as t, C as n, D as r, Dt as i, F as a, Fn as o, Ft as s, Gn as c, Ht as l, In as u, It as d, J as f, Kn as p, Ln as m, Lt as h, M as ee, Mn as g, On as _, P as v, Rn as te, Rt as y, S as ne, T as re, Tn as b, Vn as x, Vt as S, Xt as ie, Yt as ae, Zt as C, _t as oe, a as se, b as ce, c as w, cn as T, en as le, et as ue, f as E, fn as de, i as D, in as O, j as k, jn as A, jt as j, l as et, lt as M, mn as tt, o as nt, qn as rt, qt as it, r as N, rt as at, tn as ot, tt as P, u as F, vn as I, vt as st } from "./shared.js";
+import { An as e, Bn as t, C as n, D as r, Dn as i, F as a, Ht as o, It as s, J as c, Jn as l, Jt as u, Ln as d, Lt as f, M as ee, Mn as p, Mt as m, Nn as h, Ot as te, P as g, Pn as _, Qt as v, Rn as y, Rt as b, S as ne, T as re, Un as x, Ut as S, Xt as ie, Yn as ae, Zt as oe, a as se, an as C, b as w, c as ce, et as le, f as T, hn as ue, i as E, j as D, jt as O, l as de, ln as k, nn as et, o as tt, pn as nt, qn as rt, r as A, rt as it, tn as at, tt as ot, u as j, ut as M, vt as st, yn as N, yt as P, zn as F, zt as I } from "./shared.js";
 import { C as ct, a as lt, g as ut, m as dt, r as en, w as tn } from "./talk.js";
 import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
 import { n as tr, t as nr, y as V } from "./channels.js";
 // src/watch/board/Routing.tsx
 var rr = 3e3;
-function ir({ session: e, name: n, onClose: r }) {
-	let { data: i, problem: a } = ne(() => it("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(k.value / rr)), { value: o } = i, s = a.value ? ce(a.value) : "";
-	return t(re, {
-		title: z("routing.title", { name: _(n) }),
+function ir({ session: t, name: n, onClose: r }) {
+	let { data: i, problem: a } = ne(() => u("GET /v1/sessions/{session}/routing", { path: { session: t } }), t, Math.floor(D.value / rr)), { value: o } = i, s = a.value ? w(a.value) : "";
+	return O(re, {
+		title: z("routing.title", { name: e(n) }),
 		error: s,
 		onClose: r,
 		children: [
-			!o && !s && t("p", {
+			!o && !s && O("p", {
 				class: "soft",
 				children: z("board.waits")
 			}),
-			o?.waiting && t(ar, { wait: o.waiting }),
-			o && o.decisions.length > 0 && t("section", {
+			o?.waiting && O(ar, { wait: o.waiting }),
+			o && o.decisions.length > 0 && O("section", {
 				class: "routing",
-				children: [t("h3", { children: z("routing.whyAgent") }), o.decisions.toReversed().map((e) => t(or, { decision: e }, e.seq))]
+				children: [O("h3", { children: z("routing.whyAgent") }), o.decisions.toReversed().map((e) => O(or, { decision: e }, e.seq))]
 			}),
-			o && !o.waiting && o.decisions.length === 0 && t("p", { children: z("routing.none") })
+			o && !o.waiting && o.decisions.length === 0 && O("p", { children: z("routing.none") })
 		]
 	});
 }
-var H = ({ queue: e, skills: t }) => {
-	let n = l(t);
-	return _(n ? `${y(e)} (${n})` : y(e));
+var H = ({ queue: t, skills: n }) => {
+	let r = S(n);
+	return e(r ? `${I(t)} (${r})` : I(t));
 };
-function ar({ wait: e }) {
-	let { position: n, queue: r, wait_s: i, prefer: a, next_tier: o, signed_in: s } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return t("section", {
+function ar({ wait: t }) {
+	let { position: n, queue: r, wait_s: i, prefer: a, next_tier: o, signed_in: s } = t, c = [...new Map(t.tiers.map((e) => [e.queue, e])).values()];
+	return O("section", {
 		class: "routing",
 		children: [
-			t("h3", { children: z("routing.whyWaiting") }),
-			t("p", { children: [
+			O("h3", { children: z("routing.whyWaiting") }),
+			O("p", { children: [
 				z("routing.position", {
 					position: n,
-					queue: _(y(r))
+					queue: e(I(r))
 				}),
 				" ",
-				i !== null && z("routing.estimate", { time: I(i) })
+				i !== null && z("routing.estimate", { time: N(i) })
 			] }),
-			a?.agent && t("p", { children: z("routing.prefers", {
-				name: _(j(a.agent)),
-				time: I(a.remaining_s)
+			a?.agent && O("p", { children: z("routing.prefers", {
+				name: e(m(a.agent)),
+				time: N(a.remaining_s)
 			}) }),
-			t("p", { children: [
+			O("p", { children: [
 				z("routing.targets", { targets: c.map(H).join(", ") }),
 				" ",
 				o && z("routing.next", {
 					target: H(o.tier),
-					time: I(o.in_s)
+					time: N(o.in_s)
 				})
 			] }),
-			t("p", { children: t("b", { children: s ? z("routing.eligible", {
-				eligible: e.eligible,
+			O("p", { children: O("b", { children: s ? z("routing.eligible", {
+				eligible: t.eligible,
 				signedIn: s
 			}) : z("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: n }) => t("p", {
+			t.excluded.map(({ cause: e, agents: t }) => O("p", {
 				class: "row",
 				children: [
-					t("span", {
+					O("span", {
 						class: "grow",
 						children: z(`cause.${e}`)
 					}),
-					t("span", {
+					O("span", {
 						class: "full",
-						style: { "--t": n / s }
+						style: { "--t": t / s }
 					}),
-					n
+					t
 				]
 			}, e))
 		]
 	});
 }
-function or({ decision: e }) {
-	let { at: n, agent: r, queue: i, outcome: a, reasons: o, runner_up: s, skipped: c } = e, u = l(o?.levels), d = o?.tier ? [
+function or({ decision: t }) {
+	let { at: n, agent: r, queue: i, outcome: a, reasons: o, runner_up: s, skipped: c } = t, l = S(o?.levels), u = o?.tier ? [
 		z("routing.chosen", {
 			count: o.eligible,
-			idle: I(o.idle_s)
+			idle: N(o.idle_s)
 		}),
-		u && z("routing.skills", { skills: u }),
+		l && z("routing.skills", { skills: l }),
 		z("routing.tier", {
 			tier: o.tier,
-			queue: _(y(i)),
+			queue: e(I(i)),
 			ahead: o.ahead
 		}),
-		s && z("routing.runnerUp", { name: _(j(s)) })
+		s && z("routing.runnerUp", { name: e(m(s)) })
 	] : [z(o ? "routing.preferred" : "routing.unknown")];
-	return t("div", {
+	return O("div", {
 		class: "decision",
 		children: [
-			t("p", {
+			O("p", {
 				class: "row",
-				children: [t("b", {
+				children: [O("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: j(r ?? "")
-				}), t("span", {
+					children: m(r ?? "")
+				}), O("span", {
 					class: "soft",
 					children: [
 						z(`outcome.${a}`),
 						", ",
-						tt(Date.parse(n))
+						ue(Date.parse(n))
 					]
 				})]
 			}),
-			t("p", { children: d.filter(Boolean).join(" ") }),
-			c.map((e) => t("p", {
+			O("p", { children: u.filter(Boolean).join(" ") }),
+			c.map((t) => O("p", {
 				class: "soft",
 				children: z("routing.skipped", {
-					name: _(j(e.agent ?? "")),
-					cause: z(`cause.${e.cause}`)
+					name: e(m(t.agent ?? "")),
+					cause: z(`cause.${t.cause}`)
 				})
-			}, e.agent))
+			}, t.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
 function sr({ supervisor: e }) {
-	let n = e.dialog.value;
-	return n ? n.what === "routing" ? t(ir, {
-		...n,
+	let t = e.dialog.value;
+	return t ? t.what === "routing" ? O(ir, {
+		...t,
 		onClose: () => e.dialog.value = null
-	}) : n.what === "hand" ? t(lr, {
-		asks: n,
+	}) : t.what === "hand" ? O(lr, {
+		asks: t,
 		supervisor: e
-	}, n.session) : t(ur, {
-		asks: n,
+	}, t.session) : O(ur, {
+		asks: t,
 		supervisor: e
 	}) : null;
 }
@@ -136,36 +136,36 @@ function cr() {
 	let e = s.value?.queues ?? [], t = s.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: y(e),
+		label: I(e),
 		group: z("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(y).join(", "),
+		hint: n.map(I).join(", "),
 		group: z("hand.colleague")
 	}))];
 }
-function lr({ asks: { session: e, name: n }, supervisor: i }) {
-	let o = A(""), s = A(""), c = cr(), l = () => i.dialog.value = null, u = (t) => {
-		let n = new FormData(t), r = String(n.get("target") ?? "").trim(), a = lt(c, r);
-		if (!a) {
-			s.value = z("hand.unknown", { name: _(r) });
+function lr({ asks: { session: t, name: n }, supervisor: i }) {
+	let o = h(""), s = h(""), c = cr(), l = () => i.dialog.value = null, u = (n) => {
+		let r = new FormData(n), a = String(r.get("target") ?? "").trim(), o = lt(c, a);
+		if (!o) {
+			s.value = z("hand.unknown", { name: e(a) });
 			return;
 		}
-		let [o = "", u = ""] = a.value.split(/ (.*)/s);
-		l(), i.transfer(e, o === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
-	}, d = z("hand.title", { name: _(n) });
-	return t(r, {
+		let [u = "", d = ""] = o.value.split(/ (.*)/s);
+		l(), i.transfer(t, u === "agent" ? { agent: d } : { queue: d }, o.label, String(r.get("word") ?? "").trim());
+	}, d = z("hand.title", { name: e(n) });
+	return O(r, {
 		label: d,
 		class: "ask",
 		onClose: l,
-		children: t("form", {
+		children: O("form", {
 			onSubmit: (e) => {
 				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				t("h2", { children: d }),
-				t(en, {
+				O("h2", { children: d }),
+				O(en, {
 					name: "target",
 					label: z("hand.to"),
 					choices: c,
@@ -175,18 +175,18 @@ function lr({ asks: { session: e, name: n }, supervisor: i }) {
 					},
 					trouble: s.value
 				}),
-				t(a, {
+				O(a, {
 					label: z("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				t("div", {
+				O("div", {
 					class: "row",
-					children: [t(v, {
+					children: [O(g, {
 						type: "submit",
 						primary: !0,
 						children: z("hand.go")
-					}), t(v, {
+					}), O(g, {
 						onClick: l,
 						children: z("dialog.cancel")
 					})]
@@ -195,26 +195,26 @@ function lr({ asks: { session: e, name: n }, supervisor: i }) {
 		})
 	});
 }
-function ur({ asks: { session: e, name: n }, supervisor: i }) {
-	let a = () => i.dialog.value = null, o = z("close.title", { name: _(n) });
-	return t(r, {
+function ur({ asks: { session: t, name: n }, supervisor: i }) {
+	let a = () => i.dialog.value = null, o = z("close.title", { name: e(n) });
+	return O(r, {
 		label: o,
 		class: "ask",
 		onClose: a,
-		children: t("form", {
-			onSubmit: (t) => {
-				t.preventDefault(), a(), i.close(e);
+		children: O("form", {
+			onSubmit: (e) => {
+				e.preventDefault(), a(), i.close(t);
 			},
 			children: [
-				t("h2", { children: o }),
-				t("p", { children: z("close.what") }),
-				t("div", {
+				O("h2", { children: o }),
+				O("p", { children: z("close.what") }),
+				O("div", {
 					class: "row",
-					children: [t(v, {
+					children: [O(g, {
 						type: "submit",
 						primary: !0,
 						children: z("act.close")
-					}), t(v, {
+					}), O(g, {
 						onClick: a,
 						children: z("dialog.cancel")
 					})]
@@ -224,107 +224,107 @@ function ur({ asks: { session: e, name: n }, supervisor: i }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function U({ agents: e, supervisor: n }) {
-	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...er(e)].filter(([, e]) => e.length > 0);
-	return t("section", {
+function U({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
+	return O("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			t("h2", {
+			O("h2", {
 				id: "agents",
 				children: [
 					z("agents.title"),
 					" ",
-					t("span", { children: z("agents.signedIn", { count: r }) })
+					O("span", { children: z("agents.signedIn", { count: n }) })
 				]
 			}),
-			i.length === 0 && t("p", {
+			r.length === 0 && O("p", {
 				class: "none",
 				children: z("agents.none")
 			}),
-			i.map(([e, r]) => t("div", {
+			r.map(([e, n]) => O("div", {
 				class: "group",
-				children: [t("h3", { children: [
+				children: [O("h3", { children: [
 					z(`agents.${e}`),
 					" ",
-					t("span", { children: r.length })
-				] }), t("ul", {
+					O("span", { children: n.length })
+				] }), O("ul", {
 					class: e === "look" ? "one" : "",
-					children: r.map((r) => t(dr, {
-						row: r,
+					children: n.map((n) => O(dr, {
+						row: n,
 						group: e,
-						supervisor: n
-					}, r.agent))
+						supervisor: t
+					}, n.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function dr({ row: e, group: n, supervisor: r }) {
-	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: u } = e, f = r.followed.value.includes(i), p = _(a), m = rn(e), h = e.state === "ready" ? "not_ready" : "ready", g = l(e.skills);
-	return t("li", { children: [
-		t("button", {
+function dr({ row: t, group: n, supervisor: r }) {
+	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: l } = t, u = r.followed.value.includes(i), d = e(a), p = rn(t), m = t.state === "ready" ? "not_ready" : "ready", h = S(t.skills);
+	return O("li", { children: [
+		O("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": f,
-			title: z(f ? "agents.unfollow" : "agents.follow", { name: p }),
-			onClick: () => f ? r.unfollow(i) : r.follow(i),
-			children: [t("span", {
+			"aria-pressed": u,
+			title: z(u ? "agents.unfollow" : "agents.follow", { name: d }),
+			onClick: () => u ? r.unfollow(i) : r.follow(i),
+			children: [O("span", {
 				class: "cut",
 				dir: "auto",
 				children: a
-			}), t(ue, { size: "small" })]
+			}), O(le, { size: "small" })]
 		}),
-		n === "look" && t("span", {
+		n === "look" && O("span", {
 			class: "soft cut grow",
 			children: z("agents.lost", { count: o })
 		}),
-		n === "away" && t("span", {
+		n === "away" && O("span", {
 			class: "soft cut grow",
 			children: c === "no_answer" ? z("agents.noAnswer") : c
 		}),
-		n === "away" && m === 0 ? t("span", {
+		n === "away" && p === 0 ? O("span", {
 			class: "end soft",
-			children: u ? I(ee(u)) : ""
-		}) : t("button", {
+			children: l ? N(ee(l)) : ""
+		}) : O("button", {
 			type: "button",
 			class: "load end",
-			title: z("agents.listOf", { name: p }),
-			onClick: () => N({ agent: i }),
-			children: [t("span", {
+			title: z("agents.listOf", { name: d }),
+			onClick: () => A({ agent: i }),
+			children: [O("span", {
 				class: "full",
-				style: { "--t": s ? Math.min(1, m / s) : 1 }
+				style: { "--t": s ? Math.min(1, p / s) : 1 }
 			}), z("agents.load", {
-				busy: m,
+				busy: p,
 				capacity: s
 			})]
 		}),
-		n !== "look" && d() && t(E, {
-			label: z("agents.actions", { name: p }),
+		n !== "look" && f() && O(T, {
+			label: z("agents.actions", { name: d }),
 			icon: M,
-			children: [g && t("p", {
+			children: [h && O("p", {
 				class: "soft",
-				children: z("routing.skills", { skills: g })
-			}), t(v, {
+				children: z("routing.skills", { skills: h })
+			}), O(g, {
 				bare: !0,
-				onClick: () => void r.setAgentState(i, p, h),
-				children: z(`agents.${h}`)
+				onClick: () => void r.setAgentState(i, d, m),
+				children: z(`agents.${m}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
 function ei({ board: e }) {
-	let n = R(e).filter(({ overdue: e }) => e).length;
-	return t("div", {
+	let t = R(e).filter(({ overdue: e }) => e).length;
+	return O("div", {
 		role: "alert",
-		class: n ? "news bad" : "news",
-		children: [n > 0 && t("span", {
+		class: t ? "news bad" : "news",
+		children: [t > 0 && O("span", {
 			class: "grow",
-			children: z("overdue.count", { count: n })
-		}), n > 0 && D.value.state !== "overdue" && t(v, {
+			children: z("overdue.count", { count: t })
+		}), t > 0 && E.value.state !== "overdue" && O(g, {
 			small: !0,
-			onClick: () => N({
+			onClick: () => A({
 				state: "overdue",
 				queue: "",
 				service: "",
@@ -350,7 +350,7 @@ function ti(e, t, n) {
 	}))];
 }
 function W(e, t, n = "") {
-	let r = A(!1), i = x(e), a = x(n), o = a.current === n;
+	let r = h(!1), i = x(e), a = x(n), o = a.current === n;
 	a.current = n;
 	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
 		row: e,
@@ -382,43 +382,43 @@ var G = 50, ni = [
 	"open",
 	"after"
 ];
-function ri({ supervisor: e, board: n }) {
-	let r = A(G), i = D.value, a = on(R(n), i, {
-		late: k.value - B.value * 1e3,
+function ri({ supervisor: e, board: t }) {
+	let n = h(G), r = E.value, i = on(R(t), r, {
+		late: D.value - B.value * 1e3,
 		unitOf: (e) => s.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: j
-	}), { list: o, hands: c } = W(a, ({ session: e }) => e, JSON.stringify(i)), l = [
+		nameOf: m
+	}), { list: a, hands: o } = W(i, ({ session: e }) => e, JSON.stringify(r)), c = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => i[e]), u = n.more.waiting + n.more.open;
-	return t("section", {
+	].some((e) => r[e]), l = t.more.waiting + t.more.open;
+	return O("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			t("h2", {
+			O("h2", {
 				id: "people",
 				children: [
 					z("people.title"),
 					" ",
-					t("span", { children: [
-						z("people.count", { count: a.length }),
+					O("span", { children: [
+						z("people.count", { count: i.length }),
 						" ",
-						u > 0 && z("people.more", { count: u })
+						l > 0 && z("people.more", { count: l })
 					] })
 				]
 			}),
-			t(ii, { board: n }),
-			o.length === 0 ? t("p", {
+			O(ii, { board: t }),
+			a.length === 0 ? O("p", {
 				class: "none",
 				children: [
-					z(l ? "people.noneFound" : "people.none"),
+					z(c ? "people.noneFound" : "people.none"),
 					" ",
-					l && t(v, {
+					c && O(g, {
 						small: !0,
-						onClick: () => N({
+						onClick: () => A({
 							state: "",
 							queue: "",
 							service: "",
@@ -428,71 +428,71 @@ function ri({ supervisor: e, board: n }) {
 						children: z("people.clear")
 					})
 				]
-			}) : t("table", {
+			}) : O("table", {
 				class: "waits",
-				...c,
-				children: [t("thead", { children: t("tr", { children: [
+				...o,
+				children: [O("thead", { children: O("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => t("th", {
+				].map((e) => O("th", {
 					scope: "col",
 					class: e,
-					children: t("span", {
+					children: O("span", {
 						class: "unseen",
 						children: z(`people.${e}`)
 					})
-				}, e)) }) }), t("tbody", { children: o.slice(0, r.value).map(({ row: n, gone: r }) => t(oi, {
-					row: n,
-					gone: r,
+				}, e)) }) }), O("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => O(oi, {
+					row: t,
+					gone: n,
 					supervisor: e
-				}, n.session)) })]
+				}, t.session)) })]
 			}),
-			o.length > r.value && t(v, {
+			a.length > n.value && O(g, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => r.value += G,
-				children: z("people.rest", { count: Math.min(G, o.length - r.value) })
+				onClick: () => n.value += G,
+				children: z("people.rest", { count: Math.min(G, a.length - n.value) })
 			})
 		]
 	});
 }
 function ii({ board: e }) {
-	let n = (e) => e === "late" ? z("people.late", { time: I(B.value) }) : z(e ? `people.${e}` : "people.all"), r = s.value?.services ?? [];
-	return t("div", {
+	let t = (e) => e === "late" ? z("people.late", { time: N(B.value) }) : z(e ? `people.${e}` : "people.all"), n = s.value?.services ?? [];
+	return O("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": z("people.title"),
 		children: [
-			t("label", {
+			O("label", {
 				class: "find",
-				children: [t(oe, {}), t("input", {
+				children: [O(st, {}), O("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: z("people.find"),
 					"aria-label": z("people.find"),
-					value: D.value.text ?? "",
-					onInput: ({ currentTarget: e }) => N({ text: e.value })
+					value: E.value.text ?? "",
+					onInput: ({ currentTarget: e }) => A({ text: e.value })
 				})]
 			}),
-			t(K, {
+			O(K, {
 				name: "state",
 				label: z("people.state"),
-				all: ni.map((e) => [e, n(e)])
+				all: ni.map((e) => [e, t(e)])
 			}),
-			t(K, {
+			O(K, {
 				name: "queue",
 				label: z("people.queue"),
-				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, y(e)])]
+				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, I(e)])]
 			}),
-			r.length > 1 && t(K, {
+			n.length > 1 && O(K, {
 				name: "service",
 				label: z("people.service"),
-				all: [["", z("people.anyService")], ...r.map(({ service: e }) => [e, S(e)])]
+				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, o(e)])]
 			}),
-			t(K, {
+			O(K, {
 				name: "agent",
 				label: z("people.agent"),
 				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -500,281 +500,281 @@ function ii({ board: e }) {
 		]
 	});
 }
-function K({ name: e, label: n, all: r }) {
-	let i = D.value[e] ?? "";
-	return t("select", {
-		class: `pick ${i ? "on" : ""}`,
-		"aria-label": n,
-		title: n,
-		value: i,
-		onChange: ({ currentTarget: t }) => N({ [e]: t.value }),
-		children: r.map(([e, n]) => t("option", {
+function K({ name: e, label: t, all: n }) {
+	let r = E.value[e] ?? "";
+	return O("select", {
+		class: `pick ${r ? "on" : ""}`,
+		"aria-label": t,
+		title: t,
+		value: r,
+		onChange: ({ currentTarget: t }) => A({ [e]: t.value }),
+		children: n.map(([e, t]) => O("option", {
 			value: e,
-			children: n
+			children: t
 		}, e))
 	});
 }
-function ai({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? z("people.inLine", { queue: _(y(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: _(j(n)) }) : z("people.alone");
+function ai({ state: t, queue: n, agent: r }) {
+	return t === "waiting" ? z("people.inLine", { queue: e(I(n ?? "")) }) : r ? z(t === "after" ? "people.finishing" : "people.with", { agent: e(m(r)) }) : z("people.alone");
 }
-function oi({ row: e, gone: n, supervisor: r }) {
-	let { session: a, nick: o, service: s, state: c, since: l } = e, u = o || z("people.customer"), d = c === "waiting" ? L(l) : null, f = d?.seconds ?? (k.value - Date.parse(l)) / 1e3;
-	return t("tr", {
+function oi({ row: t, gone: n, supervisor: r }) {
+	let { session: i, nick: a, service: s, state: c, since: l } = t, u = a || z("people.customer"), d = c === "waiting" ? L(l) : null, f = d?.seconds ?? (D.value - Date.parse(l)) / 1e3;
+	return O("tr", {
 		class: n ? "gone" : "",
 		children: [
-			t("th", {
+			O("th", {
 				scope: "row",
-				children: t("button", {
+				children: O("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("act.lookAt", { name: _(u) }),
+					title: z("act.lookAt", { name: e(u) }),
 					disabled: n,
-					onClick: () => r.monitor(a),
+					onClick: () => r.monitor(i),
 					children: u
 				})
 			}),
-			t("td", {
+			O("td", {
 				class: "middle",
-				children: [t("span", {
+				children: [O("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						t(V, { channel: e.channel }),
+						O(V, { channel: t.channel }),
 						" ",
-						S(s)
+						o(s)
 					]
-				}), !n && t(si, {
-					row: e,
+				}), !n && O(si, {
+					row: t,
 					name: u,
 					supervisor: r
 				})]
 			}),
-			t("td", {
+			O("td", {
 				class: "cut",
-				title: e.overdue ? z("people.overdue") : void 0,
+				title: t.overdue ? z("people.overdue") : void 0,
 				children: [
-					e.overdue && !n && t(i, {
+					t.overdue && !n && O(te, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !n && t("span", {
+					t.overdue && !n && O("span", {
 						class: "unseen",
 						children: z("people.overdue")
 					}),
-					n ? z("people.gone") : ai(e)
+					n ? z("people.gone") : ai(t)
 				]
 			}),
-			t("td", {
+			O("td", {
 				class: `n time ${d?.heat ?? ""}`,
-				children: n ? "–" : I(f)
+				children: n ? "–" : N(f)
 			})
 		]
 	});
 }
-function si({ row: { session: e, state: n, agent: r }, name: i, supervisor: a }) {
-	let { take: o } = a, s = o.wanted.value.has(e);
-	return t("span", {
+function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+	let { take: a } = i, o = a.wanted.value.has(e);
+	return O("span", {
 		class: "acts",
 		children: [
-			t(v, {
+			O(g, {
 				small: !0,
-				onClick: () => a.monitor(e),
+				onClick: () => i.monitor(e),
 				children: z("act.look")
 			}),
-			t(v, {
+			O(g, {
 				small: !0,
 				title: z("act.routingLong"),
-				onClick: () => a.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "routing",
 					session: e,
-					name: i
+					name: r
 				},
 				children: z("act.routing")
 			}),
-			n !== "after" && t(v, {
+			t !== "after" && O(g, {
 				small: !0,
-				onClick: () => a.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "hand",
 					session: e,
-					name: i
+					name: r
 				},
 				children: z("act.hand")
 			}),
-			n !== "after" && r !== a.me && (s || o.isPossible) && t(v, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && O(g, {
 				small: !0,
-				disabled: s,
-				onClick: () => void o.go(e, r),
-				children: z(s ? "act.taking" : "act.take")
+				disabled: o,
+				onClick: () => void a.go(e, n),
+				children: z(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function ci({ queues: e, trend: n }) {
-	let { list: r, hands: i } = W(cn(e), ({ queue: e }) => e);
-	return t("section", {
+function ci({ queues: e, trend: t }) {
+	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
+	return O("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [t("h2", {
+		children: [O("h2", {
 			id: "queues",
 			children: [
 				z("queues.title"),
 				" ",
-				t("span", { children: z("queues.order") })
+				O("span", { children: z("queues.order") })
 			]
-		}), e.length === 0 ? t("p", {
+		}), e.length === 0 ? O("p", {
 			class: "none",
 			children: z("queues.none")
-		}) : t("table", {
+		}) : O("table", {
 			class: "queues",
-			...i,
-			children: [t("thead", { children: t("tr", { children: [
-				t("th", {
+			...r,
+			children: [O("thead", { children: O("tr", { children: [
+				O("th", {
 					scope: "col",
-					children: t("span", {
+					children: O("span", {
 						class: "unseen",
 						children: z("queues.name")
 					})
 				}),
-				t("th", {
+				O("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.line")
 				}),
-				t("th", {
+				O("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.longest")
 				}),
-				t("th", {
+				O("th", {
 					scope: "col",
 					class: "n estimate",
 					children: z("queues.estimate")
 				}),
-				t("th", {
+				O("th", {
 					scope: "col",
 					class: "hour",
 					children: z("queues.hour")
 				}),
-				t("th", {
+				O("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.room")
 				}),
-				t("th", {
+				O("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.staffed")
 				})
-			] }) }), t("tbody", { children: r.map(({ row: e }) => t(li, {
+			] }) }), O("tbody", { children: n.map(({ row: e }) => O(li, {
 				row: e,
-				trend: n
+				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function li({ row: e, trend: n }) {
-	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, c = L(a), l = y(r), u = D.value.queue === r;
-	return t("tr", {
-		class: c.heat,
+function li({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), c = I(n), l = E.value.queue === n;
+	return O("tr", {
+		class: s.heat,
 		children: [
-			t("th", {
+			O("th", {
 				scope: "row",
-				children: [t("span", {
-					class: `tide ${c.heat}`,
-					style: { "--t": c.part }
-				}), t("button", {
+				children: [O("span", {
+					class: `tide ${s.heat}`,
+					style: { "--t": s.part }
+				}), O("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("queues.show", { queue: l }),
-					"aria-pressed": u,
-					onClick: () => N({ queue: u ? "" : r }),
-					children: l
+					title: z("queues.show", { queue: c }),
+					"aria-pressed": l,
+					onClick: () => A({ queue: l ? "" : n }),
+					children: c
 				})]
 			}),
-			t("td", {
+			O("td", {
 				class: "n",
-				children: i
+				children: r
 			}),
-			t("td", {
+			O("td", {
 				class: "n time",
-				children: a ? I(c.seconds) : "–"
+				children: i ? N(s.seconds) : "–"
 			}),
-			t("td", {
+			O("td", {
 				class: "n estimate",
-				children: i > 0 && typeof e.wait_s == "number" ? I(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? N(e.wait_s) : "–"
 			}),
-			t("td", {
+			O("td", {
 				class: "hour",
-				children: t(di, { counts: an(n, r, k.value) })
+				children: O(di, { counts: an(t, n, D.value) })
 			}),
-			t("td", {
-				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
-				children: o
+			O("td", {
+				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
+				children: a
 			}),
-			t("td", {
+			O("td", {
 				class: "n",
-				children: s
+				children: o
 			})
 		]
 	});
 }
 var q = 110, ui = 20;
 function di({ counts: e }) {
-	let n = Math.max(0, ...e.map((e) => e ?? 0)), r = q / (e.length - 1), i = (e, t) => `${(t * r).toFixed(1)} ${(18 - e / Math.max(4, n) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
-	return t("svg", {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return O("svg", {
 		class: "spark",
 		viewBox: `0 0 ${q} ${ui}`,
 		role: "img",
-		"aria-label": z("queues.hourIs", { most: n }),
-		children: t("path", { d: a })
+		"aria-label": z("queues.hourIs", { most: t }),
+		children: O("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ea({ chat: e, socket: n, name: r }) {
-	let i = e.summary.value.mode === "open", a = A("all"), o = i ? a.value : "staff", s = _(r);
-	return t(tn, {
-		class: o === "staff" ? "whispers" : "",
-		draft: e.draft(o),
-		label: o === "staff" ? z("write.coach", { name: s }) : b("write.label"),
-		hint: o === "staff" ? z("write.coach", { name: s }) : b("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: o }),
-		onTyping: (t) => {
-			o === "all" && n.send({
+function ea({ chat: t, socket: n, name: r }) {
+	let a = t.summary.value.mode === "open", o = h("all"), s = a ? o.value : "staff", c = e(r);
+	return O(tn, {
+		class: s === "staff" ? "whispers" : "",
+		draft: t.draft(s),
+		label: s === "staff" ? z("write.coach", { name: c }) : i("write.label"),
+		hint: s === "staff" ? z("write.coach", { name: c }) : i("write.hint"),
+		onSend: (e) => t.model.send(e, { audience: s }),
+		onTyping: (e) => {
+			s === "all" && n.send({
 				op: "typing",
-				session: e.session,
-				on: t
+				session: t.session,
+				on: e
 			});
 		},
-		before: i && t("fieldset", {
+		before: a && O("fieldset", {
 			class: "switch",
-			children: [t("legend", {
+			children: [O("legend", {
 				class: "unseen",
 				children: z("write.to")
-			}), ["all", "staff"].map((n) => t("label", { children: [
-				t("input", {
+			}), ["all", "staff"].map((e) => O("label", { children: [
+				O("input", {
 					type: "radio",
-					name: `to-${e.session}`,
-					checked: o === n,
-					onChange: () => a.value = n
+					name: `to-${t.session}`,
+					checked: s === e,
+					onChange: () => o.value = e
 				}),
-				n === "staff" && t(P, { size: "small" }),
-				t("span", {
+				e === "staff" && O(ot, { size: "small" }),
+				O("span", {
 					class: "cut",
-					children: n === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: s })
+					children: e === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: c })
 				})
-			] }, n))]
+			] }, e))]
 		}),
-		after: t(v, {
+		after: O(g, {
 			type: "submit",
 			primary: !0,
-			iconLabel: b("write.send"),
-			icon: st,
+			iconLabel: i("write.send"),
+			icon: P,
 			class: "send"
 		})
-	}, o);
+	}, s);
 }
 // src/watch/monitored/ChatCard.tsx
 var ta = [
@@ -785,134 +785,134 @@ var ta = [
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ra({ chat: e, supervisor: r }) {
-	let { model: i } = e, a = e.summary.value, o = a.nick || z("people.customer"), s = L(a.waitingSince), c = i.events.value.length === 0, l = a.queue ? y(a.queue) : a.service && S(a.service), u = a.agent === r.me;
-	return t("article", {
+function ra({ chat: t, supervisor: r }) {
+	let { model: i } = t, a = t.summary.value, s = a.nick || z("people.customer"), l = L(a.waitingSince), u = i.events.value.length === 0, d = a.queue ? I(a.queue) : a.service && o(a.service), f = a.agent === r.me;
+	return O("article", {
 		class: "seat",
-		"aria-label": z("seat.title", { name: _(o) }),
+		"aria-label": z("seat.title", { name: e(s) }),
 		children: [
-			t("header", {
-				class: `tide ${s.heat}`,
-				style: { "--t": s.part },
+			O("header", {
+				class: `tide ${l.heat}`,
+				style: { "--t": l.part },
 				children: [
-					t("h3", {
+					O("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? z("seat.loads") : o
+						children: u ? z("seat.loads") : s
 					}),
-					t(V, { channel: a.channel }),
-					t("span", {
+					O(V, { channel: a.channel }),
+					O("span", {
 						class: "soft cut grow small-text",
-						children: [l, a.agent && z("people.with", { agent: _(j(a.agent)) })].filter(Boolean).join(" · ")
+						children: [d, a.agent && z("people.with", { agent: e(m(a.agent)) })].filter(Boolean).join(" · ")
 					}),
-					a.waitingSince && t("span", {
+					a.waitingSince && O("span", {
 						class: "time",
-						title: z("seat.waits", { time: I(s.seconds) }),
-						children: I(s.seconds)
+						title: z("seat.waits", { time: N(l.seconds) }),
+						children: N(l.seconds)
 					}),
-					!a.isClosed && !c && t(aa, {
-						chat: e,
-						name: o,
+					!a.isClosed && !u && O(aa, {
+						chat: t,
+						name: s,
 						supervisor: r
 					}),
-					t(v, {
+					O(g, {
 						bare: !0,
 						small: !0,
 						iconLabel: z("seat.leave"),
-						icon: f,
-						onClick: () => r.leave(e)
+						icon: c,
+						onClick: () => r.leave(t)
 					})
 				]
 			}),
-			t(nr, {
+			O(nr, {
 				model: i,
 				canWrite: a.mode === "open" && !a.isClosed,
-				children: [t(dt, { model: i }), t(ut, {
+				children: [O(dt, { model: i }), O(ut, {
 					model: i,
 					explain: n,
 					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
-					onEdit: (t, { frame: n }) => {
-						let r = e.draft(n.audience === "staff" ? "staff" : "all");
-						r.value = r.value ? `${t}
-${r.value}` : t;
+					onEdit: (e, { frame: n }) => {
+						let r = t.draft(n.audience === "staff" ? "staff" : "all");
+						r.value = r.value ? `${e}
+${r.value}` : e;
 					}
 				})]
 			}),
-			a.isClosed ? t("p", {
+			a.isClosed ? O("p", {
 				class: "under",
 				children: z("seat.over")
-			}) : t("footer", { children: [u ? t("p", {
+			}) : O("footer", { children: [f ? O("p", {
 				class: "under",
 				children: [
 					z("seat.yours"),
 					" ",
-					t("a", {
-						...F("watch", ""),
+					O("a", {
+						...j("watch", ""),
 						children: z("seat.desk")
 					})
 				]
-			}) : t(ia, {
-				chat: e,
+			}) : O(ia, {
+				chat: t,
 				supervisor: r
-			}), (a.mode === "coach" || a.mode === "open") && t(ea, {
-				chat: e,
+			}), (a.mode === "coach" || a.mode === "open") && O(ea, {
+				chat: t,
 				socket: r.socket,
-				name: o
+				name: s
 			})] })
 		]
 	});
 }
-function ia({ chat: e, supervisor: n }) {
-	let { mode: r } = e.summary.value;
-	return t("fieldset", {
+function ia({ chat: e, supervisor: t }) {
+	let { mode: n } = e.summary.value;
+	return O("fieldset", {
 		class: "switch",
-		children: [t("legend", {
+		children: [O("legend", {
 			class: "unseen",
 			children: z("seat.part")
-		}), ta.map((i) => t("label", { children: [t("input", {
+		}), ta.map((r) => O("label", { children: [O("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: r === i,
-			onChange: () => n.join(e, i)
-		}), z(`seat.${i}`)] }, i))]
+			checked: n === r,
+			onChange: () => t.join(e, r)
+		}), z(`seat.${r}`)] }, r))]
 	});
 }
-function aa({ chat: { session: e, summary: n }, name: r, supervisor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(e);
-	return t(E, {
+function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+	let { take: i } = r, a = i.wanted.value.has(e);
+	return O(T, {
 		label: z("seat.more"),
 		icon: M,
 		children: [
-			t(v, {
+			O(g, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "hand",
 					session: e,
-					name: r
+					name: n
 				},
 				children: z("act.hand")
 			}),
-			n.value.agent !== i.me && (o || a.isPossible) && t(v, {
+			t.value.agent !== r.me && (a || i.isPossible) && O(g, {
 				bare: !0,
-				disabled: o,
-				onClick: () => void a.go(e, n.value.agent || null),
-				children: z(o ? "act.taking" : "act.take")
+				disabled: a,
+				onClick: () => void i.go(e, t.value.agent || null),
+				children: z(a ? "act.taking" : "act.take")
 			}),
-			t(v, {
+			O(g, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "routing",
 					session: e,
-					name: r
+					name: n
 				},
 				children: z("act.routingLong")
 			}),
-			t(v, {
+			O(g, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "close",
 					session: e,
-					name: r
+					name: n
 				},
 				children: z("act.close")
 			})
@@ -920,38 +920,38 @@ function aa({ chat: { session: e, summary: n }, name: r, supervisor: i }) {
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function oa({ supervisor: e }) {
-	let n = e.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
-	return t("section", {
+function oa({ supervisor: t }) {
+	let n = t.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = t.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
+	return O("section", {
 		class: "seats",
 		"aria-label": z("seats.title"),
-		children: [(e.followed.value.length > 0 || r > 0) && t("header", { children: [
-			e.followed.value.map((n) => t("span", {
+		children: [(t.followed.value.length > 0 || r > 0) && O("header", { children: [
+			t.followed.value.map((n) => O("span", {
 				class: "chip",
-				children: [z("seats.of", { name: _(j(n)) }), t("button", {
+				children: [z("seats.of", { name: e(m(n)) }), O("button", {
 					type: "button",
 					class: "link",
-					"aria-label": z("agents.unfollow", { name: j(n) }),
-					onClick: () => e.unfollow(n),
+					"aria-label": z("agents.unfollow", { name: m(n) }),
+					onClick: () => t.unfollow(n),
 					children: z("seats.stop")
 				})]
 			}, n)),
-			t("span", { class: "grow" }),
-			r > 0 && t(v, {
+			O("span", { class: "grow" }),
+			r > 0 && O(g, {
 				bare: !0,
 				small: !0,
-				onClick: () => e.dismissEnded(),
+				onClick: () => t.dismissEnded(),
 				children: z("seats.clear", { count: r })
 			})
-		] }), t("div", {
+		] }), O("div", {
 			class: "grid",
-			children: [n.map((n) => t(ra, {
-				chat: n,
-				supervisor: e
-			}, n.session)), i.map((e) => t("p", {
+			children: [n.map((e) => O(ra, {
+				chat: e,
+				supervisor: t
+			}, e.session)), i.map((t) => O("p", {
 				class: "seat none",
-				children: z("seats.quiet", { name: _(j(e)) })
-			}, e))]
+				children: z("seats.quiet", { name: e(m(t)) })
+			}, t))]
 		})]
 	});
 }
@@ -1041,12 +1041,12 @@ function ca(e, t, n) {
 // src/watch/monitored/chat.ts
 var Y = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		O(this, "session", void 0), O(this, "model", void 0), O(this, "summary", void 0), O(this, "followed", void 0), O(this, "store", void 0), O(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		C(this, "session", void 0), C(this, "model", void 0), C(this, "summary", void 0), C(this, "followed", void 0), C(this, "store", void 0), C(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
 				this.next = ca(this.next, e, r);
 			}
-		}), this.summary = o(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = d(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
 		return ct(this.store, `session.${this.session}.draft.${e}`);
@@ -1068,22 +1068,22 @@ var Y = class {
 	}
 }, la = 3e4, ua = class {
 	constructor(e) {
-		O(this, "own", m(null)), O(this, "wanted", m(new Set())), O(this, "supervisor", void 0), O(this, "before", null), this.supervisor = e;
+		C(this, "own", F(null)), C(this, "wanted", F(new Set())), C(this, "supervisor", void 0), C(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (d() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (f() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
 		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: T(),
+				id: k(),
 				...t ? { from: t } : {}
 			};
-			await C("POST /v1/sessions/{session}/pull", {
+			await v("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
@@ -1093,10 +1093,10 @@ var Y = class {
 		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: T(),
+					id: k(),
 					agent: this.supervisor.me
 				};
-				await C("POST /v1/sessions/{session}/transfer", {
+				await v("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
@@ -1107,7 +1107,7 @@ var Y = class {
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !d() && this.answer(t);
+		e && (this.own.value = e), t && !f() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,12 +1115,12 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: T(),
+				id: k(),
 				session: t
 			}
 		};
-		if (!n) return void C("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(z("take.done"), () => C("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void v("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(z("take.done"), () => v("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
@@ -1134,30 +1134,30 @@ var Y = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await C("POST /v1/agents/me/state", { body: {
-			id: T(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await v("POST /v1/agents/me/state", { body: {
+			id: k(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await C("POST /v1/agents/me/state", { body: {
-			id: T(),
+		this.before = null, e && await v("POST /v1/agents/me/state", { body: {
+			id: k(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, X = 200, Z = new le("sessionStorage", "holdfast.watch."), da = class {
+}, X = 200, Z = new at("sessionStorage", "holdfast.watch."), da = class {
 	constructor(e) {
-		O(this, "socket", void 0), O(this, "board", m(null)), O(this, "chats", m([])), O(this, "followed", m(Z.get("followed") ?? [])), O(this, "feedback", m(null)), O(this, "dialog", m(null)), O(this, "trends", new ln(Z)), O(this, "take", void 0), O(this, "me", void 0), O(this, "isUnsupported", m(!1)), O(this, "stopTrends", () => {}), O(this, "boardRequestId", ""), O(this, "followRequests", new Map()), this.me = e.agent, this.socket = new se(e, {
+		C(this, "socket", void 0), C(this, "board", F(null)), C(this, "chats", F([])), C(this, "followed", F(Z.get("followed") ?? [])), C(this, "feedback", F(null)), C(this, "dialog", F(null)), C(this, "trends", new ln(Z)), C(this, "take", void 0), C(this, "me", void 0), C(this, "isUnsupported", F(!1)), C(this, "stopTrends", () => {}), C(this, "boardRequestId", ""), C(this, "followRequests", new Map()), this.me = e.agent, this.socket = new se(e, {
 			store: Z,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
 		}), this.take = new ua(this);
 	}
 	start() {
-		let e = o(() => Math.floor(k.value / 6e4));
-		this.stopTrends = u(() => {
+		let e = d(() => Math.floor(D.value / 6e4));
+		this.stopTrends = y(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.monitor(e);
@@ -1174,7 +1174,7 @@ var Y = class {
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = u(() => {
+		let n = y(() => {
 			t.model.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
@@ -1190,10 +1190,10 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: T(),
+			id: k(),
 			then: "keep"
 		};
-		C("POST /v1/sessions/{session}/leave", {
+		v("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = T();
+		let t = k();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: T(),
+			id: k(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1220,20 +1220,20 @@ var Y = class {
 	dismissEnded() {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
-	async transfer(e, t, n, r = "") {
-		await this.report(z("done.handed", { name: _(n) }), async () => {
-			let n = { session: e };
-			r && await C("POST /v1/sessions/{session}/notes", {
-				path: n,
+	async transfer(t, n, r, i = "") {
+		await this.report(z("done.handed", { name: e(r) }), async () => {
+			let e = { session: t };
+			i && await v("POST /v1/sessions/{session}/notes", {
+				path: e,
 				body: {
-					id: T(),
-					text: r
+					id: k(),
+					text: i
 				}
-			}), await C("POST /v1/sessions/{session}/transfer", {
-				path: n,
+			}), await v("POST /v1/sessions/{session}/transfer", {
+				path: e,
 				body: {
-					id: T(),
-					...t
+					id: k(),
+					...n
 				}
 			});
 		});
@@ -1241,19 +1241,19 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: T() }
+			body: { id: k() }
 		};
-		await this.report(z("done.closed"), () => C("POST /v1/sessions/{session}/close", t));
+		await this.report(z("done.closed"), () => v("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: T(),
+				id: k(),
 				state: n
 			}
 		};
-		await this.report(z(`done.${n}`, { name: t }), () => C("POST /v1/agents/{agent}/state", r));
+		await this.report(z(`done.${n}`, { name: t }), () => v("POST /v1/agents/{agent}/state", r));
 	}
 	async report(e, t) {
 		try {
@@ -1262,7 +1262,7 @@ var Y = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof ot)) throw e;
+			if (!(e instanceof et)) throw e;
 			this.feedback.value = {
 				text: n(e.details),
 				isError: !0
@@ -1270,7 +1270,7 @@ var Y = class {
 		}
 	}
 	onConnect() {
-		h(), this.boardRequestId = T(), this.socket.send({
+		b(), this.boardRequestId = k(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1295,7 +1295,7 @@ var Y = class {
 	}
 	refreshChoices({ queues: e }) {
 		let t = new Set(s.value?.queues.map(({ queue: e }) => e));
-		s.value && e.some(({ queue: e }) => !t.has(e)) && h();
+		s.value && e.some(({ queue: e }) => !t.has(e)) && b();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1317,77 +1317,77 @@ var Y = class {
 	}
 };
 function eo({ who: e }) {
-	let n = te(() => new da(e), []);
-	c(() => (n.start(), () => n.stop()), []);
+	let n = t(() => new da(e), []);
+	rt(() => (n.start(), () => n.stop()), []);
 	let r = n.board.value, i = n.chats.value.length > 0 || n.followed.value.length > 0;
-	return t(w, {
+	return O(ce, {
 		page: "watch",
 		socket: n.socket,
-		status: t(io, { supervisor: n }),
-		children: [t("main", {
+		status: O(io, { supervisor: n }),
+		children: [O("main", {
 			class: `page ${i ? "watching" : ""}`,
 			children: [
-				t("header", { children: [
-					t("h1", { children: z("title") }),
-					t(no, {}),
-					t(Q, {}),
-					t("span", { class: "grow" }),
-					t("a", {
+				O("header", { children: [
+					O("h1", { children: z("title") }),
+					O(no, {}),
+					O(Q, {}),
+					O("span", { class: "grow" }),
+					O("a", {
 						class: "button bare low",
 						href: function() {
-							let e = D.value.unit;
-							return `${et("watch/wall")}?${new URLSearchParams({
+							let e = E.value.unit;
+							return `${de("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [t(at, {}), z("wall.open")]
+						children: [O(it, {}), z("wall.open")]
 					})
 				] }),
-				t(ro, { supervisor: n }),
-				ae.value ? r ? t(to, {
+				O(ro, { supervisor: n }),
+				ie.value ? r ? O(to, {
 					supervisor: n,
 					board: r
-				}) : t(ao, { isOld: n.isUnsupported.value }) : t(oo, {})
+				}) : O(ao, { isOld: n.isUnsupported.value }) : O(oo, {})
 			]
-		}), t(sr, { supervisor: n })]
+		}), O(sr, { supervisor: n })]
 	});
 }
-function to({ supervisor: e, board: n }) {
-	let r = e.trends.trend.value, i = dn(n, D.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return t(p, { children: [
-		n.partial && t("p", {
+function to({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = dn(t, E.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return O(l, { children: [
+		t.partial && O("p", {
 			class: "notice",
 			role: "status",
 			children: z("board.partial")
 		}),
-		t(ei, { board: n }),
-		t(sn, {
-			board: i,
-			trend: r
+		O(ei, { board: t }),
+		O(sn, {
+			board: r,
+			trend: n
 		}),
-		t("div", {
+		O("div", {
 			class: "split",
-			children: [t("div", {
+			children: [O("div", {
 				class: "stack",
 				children: [
-					t(ci, {
-						queues: i.queues,
-						trend: r
+					O(ci, {
+						queues: r.queues,
+						trend: n
 					}),
-					t(ri, {
+					O(ri, {
 						supervisor: e,
-						board: n
+						board: t
 					}),
-					a && t(U, {
-						agents: i.agents,
+					i && O(U, {
+						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), a ? t(oa, { supervisor: e }) : t(U, {
-				agents: i.agents,
+			}), i ? O(oa, { supervisor: e }) : O(U, {
+				agents: r.agents,
 				supervisor: e
 			})]
 		})
@@ -1396,83 +1396,83 @@ function to({ supervisor: e, board: n }) {
 function no() {
 	let e = s.value?.units ?? [];
 	if (e.length < 2) return null;
-	let n = z("filter.unit");
-	return t("select", {
+	let t = z("filter.unit");
+	return O("select", {
 		class: "pick",
-		"aria-label": n,
-		title: n,
-		value: D.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => N({ unit: e.value }),
-		children: [t("option", {
+		"aria-label": t,
+		title: t,
+		value: E.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => A({ unit: e.value }),
+		children: [O("option", {
 			value: "",
 			children: z("filter.units")
-		}), e.map(({ unit: e, title: n }) => t("option", {
+		}), e.map(({ unit: e, title: t }) => O("option", {
 			value: e,
-			children: n || e
+			children: t || e
 		}, e))]
 	});
 }
 function Q() {
-	let e = z("filter.limit"), n = [...new Set([...nn, B.value])].sort((e, t) => e - t);
-	return t("select", {
+	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
+	return O("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			un(Number(e.value)), N({ limit: "" });
+			un(Number(e.value)), A({ limit: "" });
 		},
-		children: n.map((e) => t("option", {
+		children: t.map((e) => O("option", {
 			value: e,
-			children: z("filter.limitIs", { time: I(e) })
+			children: z("filter.limitIs", { time: N(e) })
 		}, e))
 	});
 }
 function ro({ supervisor: e }) {
-	let n = e.feedback.value, r = A(0);
-	return g(() => {
-		e.feedback.value && (r.value = k.peek());
-	}), g(() => {
-		k.value - r.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), t("div", {
-		role: n?.isError ? "alert" : "status",
-		class: `news ${n?.isError ? "bad" : ""}`,
-		children: n && t(p, { children: [t("span", {
+	let t = e.feedback.value, n = h(0);
+	return _(() => {
+		e.feedback.value && (n.value = D.peek());
+	}), _(() => {
+		D.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), O("div", {
+		role: t?.isError ? "alert" : "status",
+		class: `news ${t?.isError ? "bad" : ""}`,
+		children: t && O(l, { children: [O("span", {
 			class: "grow",
-			children: n.text
-		}), t(v, {
+			children: t.text
+		}), O(g, {
 			bare: !0,
 			small: !0,
 			iconLabel: z("news.away"),
-			icon: f,
+			icon: c,
 			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
 function io({ supervisor: e }) {
-	let n = e.take.own.value?.busy ?? 0;
-	return t("span", { children: n ? z("status.own", { count: n }) : z("status.watch") });
+	let t = e.take.own.value?.busy ?? 0;
+	return O("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
 }
-var ao = ({ isOld: e }) => t("p", {
+var ao = ({ isOld: e }) => O("p", {
 	class: "empty",
 	role: "status",
 	children: z(e ? "board.old" : "board.waits")
-}), oo = () => t("div", {
+}), oo = () => O("div", {
 	class: "empty",
 	children: [
-		t("h2", { children: z("need.supervisor") }),
-		t("p", { children: z("need.how") }),
-		t("a", {
-			...F("watch", ""),
+		O("h2", { children: z("need.supervisor") }),
+		O("p", { children: z("need.how") }),
+		O("a", {
+			...j("watch", ""),
 			children: z("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await e(navigator.languages, de), $ && rt(t(
+await p(navigator.languages, nt), $ && ae(O(
 	// src/watch/Watch.tsx
 	function() {
-		let e = ie.value;
-		return e ? t(eo, { who: e }, e.agent) : t(nt, {});
+		let e = oe.value;
+		return e ? O(eo, { who: e }, e.agent) : O(tt, {});
 	},
 	{}
 ), $);
