@@ -102,6 +102,9 @@ pub enum Command {
     /// Create and verify the Apache Cassandra schema.
     #[command(subcommand)]
     Schema(schema::Schema),
+    /// Maintain the embedded store of a stopped node.
+    #[command(subcommand)]
+    Store(admin::store::Command),
     /// Run read-only checks of the machine, the configuration and the store.
     Doctor(doctor::Doctor),
     /// Read an agent's password and print its hash for the contact center configuration.
@@ -317,6 +320,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Mask(command) => mask::run(&command),
         Command::Cluster(command) => cluster::run(&command),
         Command::Schema(command) => schema::run(command),
+        Command::Store(command) => admin::store::run(command),
         Command::Doctor(options) => doctor::run(&options),
         Command::HashPassword => secrets::hash_password(),
         Command::HashKey => secrets::hash_key(),

@@ -4,3 +4,4 @@ pub mod consequences;
 pub mod erasure;
 pub mod init;
 pub mod secrets;
+pub mod store;

@@ -45,6 +45,7 @@ mod writer;
 #[cfg(test)]
 pub(crate) mod tests;
 
+pub use self::file::compact::{CompactError, Compacted, compact};
 pub use self::file::{Die, EXIT_STORE_FAILED, Place, die};
 pub use self::stats::{COMMIT_BUCKETS_MICROS, Stats};
 

@@ -6,12 +6,17 @@ use std::io::{self, Read, Seek, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use redb::StorageBackend;
 use redb::backends::FileBackend;
+use redb::{Database, StorageBackend};
 
 use super::{Place, database};
 use crate::limits;
 use crate::store::rows::embedded::OpenError;
+
+/// The database's file.
+pub(super) const STORE: &str = "store.redb";
+/// A database that is being created or compacted.
+pub(super) const DRAFT: &str = "store.redb.new";
 
 /// A directory that belongs to one process.
 #[derive(Debug)]
@@ -29,7 +34,7 @@ impl Directory {
     }
 
     fn store(&self) -> PathBuf {
-        self.path.join("store.redb")
+        self.path.join(STORE)
     }
 
     fn log_path(&self) -> PathBuf {
@@ -40,15 +45,26 @@ impl Directory {
     /// and one without its log is never taken for a whole one.
     fn create(&self) -> Result<(), OpenError> {
         self.create_log().map_err(|e| OpenError::io(&self.log_path(), e))?;
-        let draft = self.path.join("store.redb.new");
+        Self::install(&self.path, Self::draft(&self.path, 1 << 20)?)
+    }
+
+    /// An empty database that is not the store's yet, and its file.
+    pub(super) fn draft(dir: &Path, cache: usize) -> Result<(File, Database), OpenError> {
+        let draft = dir.join(DRAFT);
         let failed = |e| OpenError::io(&draft, e);
         let file = new_file(&draft).map_err(failed)?;
-        let copy = file.try_clone().map_err(failed)?;
-        let closed = database::open(backend(copy, &draft)?, &self.name(), 1 << 20)?.close();
-        closed.map_err(|e| database::explain(&self.name(), &e))?;
+        let copy = backend(file.try_clone().map_err(failed)?, &draft)?;
+        Ok((file, database::open(copy, &draft.display().to_string(), cache)?))
+    }
+
+    /// Closes the draft, and makes it the store's database in one step.
+    pub(super) fn install(dir: &Path, (file, database): (File, Database)) -> Result<(), OpenError> {
+        let draft = dir.join(DRAFT);
+        let failed = |e| OpenError::io(&draft, e);
+        database.close().map_err(|e| database::explain(&draft.display().to_string(), &e))?;
         file.sync_all().map_err(failed)?;
-        std::fs::rename(&draft, self.store()).map_err(failed)?;
-        self.sync().map_err(failed)
+        std::fs::rename(&draft, dir.join(STORE)).map_err(failed)?;
+        Self::sync(dir).map_err(failed)
     }
 
     /// Written full of zeros, so that no later write to it has to find space or to change the file's size.
@@ -61,15 +77,15 @@ impl Directory {
     }
 
     /// Makes the names durable: those in the directory, and the directory's own.
-    fn sync(&self) -> io::Result<()> {
-        File::open(&self.path)?.sync_all()?;
-        let own = self.path.canonicalize()?;
+    fn sync(dir: &Path) -> io::Result<()> {
+        File::open(dir)?.sync_all()?;
+        let own = dir.canonicalize()?;
         match own.parent().map(File::open) {
             None => Ok(()),
             Some(Ok(parent)) => parent.sync_all(),
             // A parent that may be passed through and not read: the whole file system is synced, once in the life of a store.
             Some(Err(error)) if error.kind() == io::ErrorKind::PermissionDenied => {
-                Ok(rustix::fs::syncfs(File::open(&self.path)?)?)
+                Ok(rustix::fs::syncfs(File::open(dir)?)?)
             }
             Some(Err(error)) => Err(error),
         }
@@ -108,7 +124,12 @@ impl Place for Directory {
         if !path.try_exists().map_err(|e| OpenError::io(&path, e))? {
             self.create()?;
         }
-        Ok(existing(&path)?)
+        // An interrupted compaction leaves a copy of rows that may be erased later.
+        let draft = self.path.join(DRAFT);
+        match std::fs::remove_file(&draft) {
+            Err(e) if e.kind() != io::ErrorKind::NotFound => Err(OpenError::io(&draft, e)),
+            Ok(()) | Err(_) => Ok(existing(&path)?),
+        }
     }
 
     fn log(&self) -> Result<Box<dyn StorageBackend>, OpenError> {

@@ -12,6 +12,7 @@ use redb::StorageBackend;
 
 use super::OpenError;
 
+pub(super) mod compact;
 pub(super) mod database;
 pub(super) mod directory;
 pub(super) mod space;

@@ -107,6 +107,16 @@ impl Wal {
         self.at = 0;
     }
 
+    /// Overwrites the whole log with zeros. The caller knows that the database holds all of it.
+    pub(in super::super) fn clear(&mut self) -> io::Result<()> {
+        let (length, zeros) = (self.backend.len()?, vec![0; 1 << 20]);
+        for offset in (0..length).step_by(zeros.len()) {
+            let rest = usize::try_from(length - offset).unwrap_or(usize::MAX);
+            self.backend.write(offset, &zeros[..zeros.len().min(rest)])?;
+        }
+        self.backend.sync_data()
+    }
+
     fn position(&self) -> u64 {
         (self.lap % 2) * self.half + self.at
     }
