@@ -78,6 +78,9 @@ pub(crate) struct Shared {
     pub published: Mutex<Option<Published>>,
     /// Set by a failed search, so that the task verifies the index.
     pub is_suspect: AtomicBool,
+    /// The number of requests for a purge, and how many of them are done.
+    pub purges_requested: watch::Sender<u64>,
+    pub purges_done: watch::Sender<u64>,
 }
 
 /// A node's index and the task that maintains it. The task also stops when the last clone is dropped.
@@ -124,6 +127,18 @@ impl Indexer {
         let page = blocking(&*self.runtime, move || published.index.search(&request)).await;
         let page = page.inspect_err(|_| self.shared.is_suspect.store(true, Ordering::Relaxed))?;
         Ok(Found { page, complete_from })
+    }
+
+    /// Deletes the documents of all erasures so far, and completes when no file holds their terms. It waits for as
+    /// long as the index is unusable. Dropping the future does not cancel the purge.
+    pub async fn purge(&self) {
+        let mut request = 0;
+        self.shared.purges_requested.send_modify(|requested| {
+            *requested += 1;
+            request = *requested;
+        });
+        // The sender is part of `self`, so the channel cannot close.
+        let _ = self.shared.purges_done.subscribe().wait_for(|done| *done >= request).await;
     }
 
     /// Stops the task and closes the index. The next start repeats any uncommitted work.

@@ -8,7 +8,9 @@ use std::time::Duration;
 use holdfast_core::metrics;
 use holdfast_core::runtime::{Runtime, Steady, watch};
 use holdfast_core::shard::api::background::JournalSource;
-use holdfast_core::store::changes::{FeedReader, LEVEL, ListWalk, SETTLED_AFTER};
+use holdfast_core::store::changes::{
+    Change, ChangeState, FeedReader, FeedScan, LEVEL, ListWalk, SETTLED_AFTER,
+};
 use holdfast_core::store::rows::ReadError;
 use holdfast_core::types::Time;
 use holdfast_search::{Index, IndexError, Opened, Writer};
@@ -20,6 +22,8 @@ use crate::progress::{self, Progress};
 
 /// The pause after a pass that left no work.
 const PAUSE: Duration = Duration::from_secs(1);
+/// The same while a request waits for a purge.
+const PURGE_PAUSE: Duration = Duration::from_millis(50);
 const LEVEL_PAUSE: Duration = Duration::from_millis(250);
 const METRIC_PAUSE: Duration = Duration::from_secs(5);
 /// The longest backoff before a failed index is opened again.
@@ -34,6 +38,9 @@ const COMMIT_EVERY: u64 = 5_000;
 const COMMIT_BURST: u64 = 6;
 /// Milliseconds after which the position is stored although no document has changed.
 const IDLE_COMMIT_AFTER: u64 = 3_600_000;
+
+/// An erasure that is this many milliseconds old when it is processed happened while this node was unavailable.
+const MISSED_AFTER: u64 = 30_000;
 
 /// Why a pass ended early.
 #[derive(Debug, thiserror::Error)]
@@ -140,6 +147,9 @@ struct Task<'a> {
     committed_at: Time,
     /// When the next commit would be due if all earlier ones had kept their distance.
     commit_turn: Time,
+    opened_at: Time,
+    /// The last request that the running or finished purge covers.
+    purge_request: u64,
 }
 
 impl<'a> Task<'a> {
@@ -169,6 +179,8 @@ impl<'a> Task<'a> {
             is_dirty: false,
             committed_at: clock.now(),
             commit_turn: Time(0),
+            opened_at: now,
+            purge_request: *context.shared.purges_done.borrow(),
             clock,
         };
         if is_outdated {
@@ -176,6 +188,8 @@ impl<'a> Task<'a> {
             context.applier.with_writer(|writer| writer.delete_before(u64::MAX)).await?;
             task.commit().await?;
         }
+        // This node may have missed a request for it.
+        task.progress.purge_at = task.progress.purge_at.map(|_| now);
         task.limit_age(now).await?;
         task.publish();
         Ok(task)
@@ -196,8 +210,18 @@ impl<'a> Task<'a> {
                 Err(Failure::Index(error)) => return error,
             }
             if !has_more {
-                self.context.runtime.sleep(PAUSE).await;
+                self.pause().await;
             }
+        }
+    }
+
+    /// A new request for a purge ends the pause.
+    async fn pause(&self) {
+        let mut requests = self.context.shared.purges_requested.subscribe();
+        let is_awaited = *self.context.shared.purges_done.borrow() < self.purge_request;
+        tokio::select! {
+            () = self.context.runtime.sleep(if is_awaited { PURGE_PAUSE } else { PAUSE }) => {}
+            _ = requests.changed() => {}
         }
     }
 
@@ -207,6 +231,7 @@ impl<'a> Task<'a> {
         self.check(now).await?;
         self.limit_age(now).await?;
         let (as_of, has_changes) = self.follow_feed(now).await?;
+        self.purge(now, has_changes).await?;
         let has_backlog = match self.work_on_backlog(now).await {
             Err(failure @ Failure::Index(_)) => return Err(failure),
             other => other,
@@ -261,6 +286,10 @@ impl<'a> Task<'a> {
     /// Returns the time up to which the feed is processed, and whether more changes are ready.
     async fn follow_feed(&mut self, now: Time) -> Result<(Time, bool), Failure> {
         let batch = self.feed.read(&*self.context.applier.source.rows(), now, BATCH).await?;
+        let is_missed = |change: &Change| change.at < self.opened_at || now.since(change.at) > MISSED_AFTER;
+        if batch.changes.iter().any(|change| change.state == ChangeState::Erased && is_missed(change)) {
+            self.progress.purge_at = Some(now);
+        }
         let outcome = self.apply(batch.changes.into_iter().filter_map(Job::announced).collect()).await?;
         let now = self.context.runtime.now();
         for change in outcome.deferred.into_iter().filter_map(|job| job.change) {
@@ -286,7 +315,6 @@ impl<'a> Task<'a> {
             self.apply_all(changes.into_iter().filter_map(Job::announced).collect()).await?;
             self.progress.reread = scan;
         } else {
-            self.purge(now).await?;
             return Ok(false);
         }
         Ok(true)
@@ -299,17 +327,41 @@ impl<'a> Task<'a> {
         Ok(walk)
     }
 
-    async fn purge(&mut self, now: Time) -> Result<(), IndexError> {
+    /// Finishes the running purge, or starts one that is requested or due. One that is only due waits until the
+    /// feed is read and reread, so that it covers all erasures that this node has missed.
+    async fn purge(&mut self, now: Time, has_changes: bool) -> Result<(), Failure> {
+        let requested = *self.context.shared.purges_requested.borrow();
         if self.progress.is_purging {
             if self.context.applier.with_writer(Writer::poll_purge).await? {
                 self.progress.is_purging = false;
                 self.commit().await?;
+                self.context.shared.purges_done.send_replace(self.purge_request);
                 tracing::info!("deleted text is purged from the search index");
             }
-        } else if self.progress.purge_at.take_if(|at| *at <= now).is_some() {
-            self.progress.is_purging = true;
-            self.commit().await?;
-            self.context.applier.with_writer(Writer::start_purge).await?;
+            return Ok(());
+        }
+        if requested > self.purge_request {
+            self.apply_erasures().await?;
+            self.purge_request = requested;
+        } else if has_changes
+            || self.progress.pending_reread(now).is_some()
+            || self.progress.purge_at.is_none_or(|at| at > now)
+        {
+            return Ok(());
+        }
+        (self.progress.purge_at, self.progress.is_purging) = (None, true);
+        self.commit().await?;
+        Ok(self.context.applier.with_writer(Writer::start_purge).await?)
+    }
+
+    /// Processes every erasure after the cursor, also those of owners whose clocks differ from this node's.
+    async fn apply_erasures(&mut self) -> Result<(), Failure> {
+        let until = self.context.runtime.now().plus(SETTLED_AFTER);
+        let mut scan = FeedScan::new(self.progress.cursor.time(), until);
+        while !scan.is_finished() {
+            let mut changes = scan.next(&*self.context.applier.source.rows(), BATCH).await?;
+            changes.retain(|change| change.state == ChangeState::Erased);
+            self.apply_all(changes.into_iter().filter_map(Job::announced).collect()).await?;
         }
         Ok(())
     }

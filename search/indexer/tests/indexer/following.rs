@@ -140,6 +140,38 @@ async fn the_night_finds_late_rows_and_purges_erased_text() {
 }
 
 #[tokio::test]
+async fn erased_text_is_purged_on_request_and_when_a_node_returns() {
+    let mut node = Node::new();
+    let conversations =
+        [1, 2, 3, 4, 5, 6].map(|number| Conversation::new(number, START.moved(-172_800_000)).saying("hello"));
+    node.store(&conversations).await;
+    node.start_and_complete().await;
+    let segments =
+        |node: &Node| node.files().0.into_iter().filter(|name| name.ends_with(".term")).collect::<Vec<_>>();
+    let is_rewritten = |node: &Node, before: &[String]| {
+        segments(node) != before && !node.files().0.iter().any(|name| name.ends_with(".del"))
+    };
+
+    // The owner's clock is a minute ahead, so the indexer would not read the row yet.
+    let (before, change) = (segments(&node), node.change(&conversations[0], ChangeState::Erased));
+    node.source.journals.lock().remove(&conversations[0].id);
+    node.write([Change { at: change.at.plus(60_000), ..change }.put()]).await;
+    node.indexer().purge().await;
+    assert!(is_rewritten(&node, &before));
+    node.expect("hello", &[2, 3, 4, 5, 6]).await;
+
+    node.stop().await;
+    let before = segments(&node);
+    node.source.journals.lock().remove(&conversations[1].id);
+    node.write([node.change(&conversations[1], ChangeState::Erased).put()]).await;
+    node.skip(1_000);
+    node.start();
+    node.expect("hello", &[3, 4, 5, 6]).await;
+    node.until("the purge", async || is_rewritten(&node, &before)).await;
+    node.stop().await;
+}
+
+#[tokio::test]
 async fn low_disk_space_pauses_indexing_but_not_searching() {
     let mut node = Node::new();
     node.store(&[Conversation::new(1, START).saying("hello")]).await;
