@@ -64,7 +64,10 @@ impl Ledger {
     /// # Errors
     /// The store gives no certain answer.
     pub async fn forget(&self, noted: &Noted) -> Result<(), FilesError> {
-        let (partition, clustering) = noted.place();
+        self.delete_row(noted.place()).await
+    }
+
+    async fn delete_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
         // Each row is written once and deleted once.
         let timestamp = CONSTANT + 1;
         self.rows
@@ -72,8 +75,31 @@ impl Ledger {
             .await
     }
 
+    /// Hides a held copy, and postpones its deletion.
+    pub(super) async fn hide(&self, noted: &Noted, until: Time) -> Result<(), FilesError> {
+        self.put_row(hidden_place(noted.copy)).await?;
+        let postponed = Noted { at: until, why: Why::Until, ..*noted };
+        self.put(&postponed).await?;
+        if postponed == *noted { Ok(()) } else { self.forget(noted).await }
+    }
+
+    pub(super) async fn is_hidden(&self, copy: FileCopy) -> Result<bool, FilesError> {
+        let (partition, from) = hidden_place(copy);
+        let (table, bytes) = (Table::RecordIndex, limits::STORE_PAGE_BYTES);
+        let slice = Slice { table, partition, from, to: None, limit: 1, bytes, reverse: false };
+        Ok(!self.rows.read(slice).await?.rows.is_empty())
+    }
+
+    /// The copy is deleted, so nothing is left to hide.
+    pub(super) async fn forget_hidden(&self, copy: FileCopy) -> Result<(), FilesError> {
+        self.delete_row(hidden_place(copy)).await
+    }
+
     async fn put(&self, noted: &Noted) -> Result<(), FilesError> {
-        let (partition, clustering) = noted.place();
+        self.put_row(noted.place()).await
+    }
+
+    async fn put_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
         let (value, timestamp) = (Bytes::from_static(&[1]), CONSTANT);
         self.rows
             .write(Mutation::Put { table: Table::RecordIndex, partition, clustering, value, timestamp })
@@ -109,6 +135,11 @@ impl Noted {
         let key = [&self.at.0.to_be_bytes()[..], &self.copy.session.0, &self.copy.key.to_be_bytes()].concat();
         (partition(self.why, self.at), key.into())
     }
+}
+
+/// Each hidden copy has a partition of its own.
+fn hidden_place(FileCopy { session, key }: FileCopy) -> (Bytes, Bytes) {
+    (index_partition("files:hidden", &format!("{session}/{key:032x}")), Bytes::from_static(&[0]))
 }
 
 fn partition(why: Why, at: Time) -> Bytes {

@@ -34,11 +34,15 @@ use futures_util::stream::BoxStream;
 
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::types::SessionId;
+use crate::shard::api::background::erasure::Holds;
+use crate::types::{SessionId, Time};
 use backend::{BackendWriter, FileBackend};
 use ledger::Ledger;
 use scanner::Scanner;
 use slots::Slots;
+
+/// Milliseconds after which the deletion of a held copy is tried again.
+const HELD_RETRY_AFTER: u64 = 86_400_000;
 
 /// One copy of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -73,6 +77,7 @@ pub struct Files {
     pub scanner: Option<Scanner>,
     /// The uploads in progress.
     pub slots: Slots,
+    holds: Arc<dyn Holds>,
     runtime: Arc<dyn Runtime>,
 }
 
@@ -81,11 +86,11 @@ impl Files {
     #[must_use]
     pub fn new(
         runtime: Arc<dyn Runtime>,
-        backend: FileBackend,
-        ledger: Ledger,
+        (backend, ledger): (FileBackend, Ledger),
         scanner: Option<Scanner>,
+        holds: Arc<dyn Holds>,
     ) -> Self {
-        Self { backend, ledger, scanner, runtime, slots: Slots::default() }
+        Self { backend, ledger, scanner, holds, runtime, slots: Slots::default() }
     }
 
     /// Begins a copy. It is noted first, so that it is found should this process end.
@@ -123,11 +128,40 @@ impl Files {
         self.within(self.backend.has(copy)).await
     }
 
-    /// Deletes a copy; one that is not there is deleted.
+    /// Whether a copy may be handed out: it is there, and not only because of a legal hold.
     ///
     /// # Errors
-    /// The file store does not answer: it may be there still.
-    pub async fn delete(&self, copy: FileCopy) -> Result<(), FilesError> {
+    /// The store or the file store does not respond.
+    pub async fn is_available(&self, copy: FileCopy) -> Result<bool, FilesError> {
+        let (is_there, is_hidden) =
+            tokio::try_join!(self.has(copy), self.within(self.ledger.is_hidden(copy)))?;
+        Ok(is_there && !is_hidden)
+    }
+
+    /// Deletes a copy that has expired, was removed or is not named. Under a legal hold it is hidden instead, and
+    /// a sweep tries again a day after `now`.
+    ///
+    /// # Errors
+    /// The holds cannot be read, or a store does not respond. The ledger then still has the copy.
+    pub async fn retire(&self, noted: &ledger::Noted, now: Time) -> Result<(), FilesError> {
+        let is_held = self.holds.is_held(noted.copy.session).await;
+        if is_held.map_err(|error| FilesError::Away(format!("the legal holds cannot be read: {error}")))? {
+            return self.within(self.ledger.hide(noted, now.plus(HELD_RETRY_AFTER))).await;
+        }
+        self.erase(noted.copy).await?;
+        self.ledger.forget(noted).await
+    }
+
+    /// Deletes a copy, also a hidden one. The caller has checked the legal holds.
+    ///
+    /// # Errors
+    /// A store does not respond, so the copy may still be there.
+    pub async fn erase(&self, copy: FileCopy) -> Result<(), FilesError> {
+        self.delete(copy).await?;
+        self.within(self.ledger.forget_hidden(copy)).await
+    }
+
+    async fn delete(&self, copy: FileCopy) -> Result<(), FilesError> {
         self.within(self.backend.delete(copy)).await
     }
 

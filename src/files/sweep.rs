@@ -61,22 +61,22 @@ impl Sweeper {
             for back in 0..limits::SWEEP_DAYS.min(last / DAY + 1) {
                 // Of an earlier day all of it.
                 let end = if back == 0 { last } else { (last / DAY - back + 1) * DAY - 1 };
-                self.sweep_day(why, Time(end)).await?;
+                self.sweep_day(why, Time(end), now).await?;
             }
         }
         Ok(())
     }
 
-    async fn sweep_day(&self, why: Why, end: Time) -> Result<(), FilesError> {
+    async fn sweep_day(&self, why: Why, end: Time, now: Time) -> Result<(), FilesError> {
         for noted in self.files.ledger.due(why, end).await? {
-            if let Err(error) = self.look_after(&noted).await {
+            if let Err(error) = self.look_after(&noted, now).await {
                 tracing::warn!(session = %noted.copy.session, %error, "cleanup of a file failed and will be retried");
             }
         }
         Ok(())
     }
 
-    async fn look_after(&self, noted: &Noted) -> Result<(), FilesError> {
+    async fn look_after(&self, noted: &Noted, now: Time) -> Result<(), FilesError> {
         let unknown = |error: RequestError| FilesError::Away(error.to_string());
         match (self.named(noted.copy).await.map_err(unknown)?, noted.why) {
             (Named::By(_), Why::Begun) => {
@@ -89,8 +89,7 @@ impl Sweeper {
             }
             (Named::Nowhere, _) => metrics::files().orphaned.inc(),
         }
-        self.files.delete(noted.copy).await?;
-        self.files.ledger.forget(noted).await
+        self.files.retire(noted, now).await
     }
 
     /// The event that shares a copy. All events are read: only then it is certain that there is none.
@@ -98,7 +97,9 @@ impl Sweeper {
         let (mut from, mut found) = (Seq(0), Named::Nowhere);
         loop {
             let page = match self.router.page(system(), copy.session, from, limits::PAGE_EVENTS).await {
-                Err(RequestError::Refused(Refusal::NoSession)) => return Ok(Named::Nowhere),
+                Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased)) => {
+                    return Ok(Named::Nowhere);
+                }
                 page => page?,
             };
             for event in &page.events {
@@ -133,7 +134,9 @@ impl Sweeper {
         let id = MessageId(format!("gone-{:032x}", copy.key));
         let ask = ActRequest { by: Actor::System, id, after: Some(file), act: Act::RemoveFile { file } };
         match self.router.ask(system(), copy.session, ask).await {
-            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::NoFile)) => Ok(()),
+            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::Erased | Refusal::NoFile)) => {
+                Ok(())
+            }
             Err(error) => Err(error),
         }
     }

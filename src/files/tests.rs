@@ -1,8 +1,10 @@
 //! Sweeping, on a real store with real sessions: what somebody names stays, for as long as the service says.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use parking_lot::Mutex;
 
 use super::backend::FileBackend;
 use super::ledger::Ledger;
@@ -13,7 +15,9 @@ use crate::limits;
 use crate::runtime::Real;
 use crate::session::event::{Actor, EventKind, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::{Principal, StaffRouter};
+use crate::shard::api::background::erasure::Holds;
+use crate::shard::api::{Principal, StaffRouter, Wait};
+use crate::store::rows::ReadError;
 use crate::store::rows::embedded::{Options, open};
 use crate::types::file::FileId;
 use crate::types::{Audience, MessageId, PartyId, Seq, SessionId};
@@ -35,6 +39,14 @@ password_hash = "$argon2id$v=19$m=19456,t=2,p=1$bm9ib2R5bm9ib2R5$AAAAAAAAAAAAAAA
 "#;
 const SESSION: SessionId = SessionId([9; 16]);
 const DAY: u64 = 86_400_000;
+
+struct TestHolds(Mutex<Result<bool, ReadError>>);
+
+impl Holds for TestHolds {
+    fn is_held(&self, _: SessionId) -> Wait<Result<bool, ReadError>> {
+        Box::pin(std::future::ready(self.0.lock().clone()))
+    }
+}
 
 async fn ask(router: &dyn StaffRouter, id: &str, act: Act) {
     let by = Actor::Party(PartyId(1));
@@ -73,7 +85,8 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
 
     let rows = RetryingStore::new(rows, runtime.clone());
     let backend = FileBackend::directory(&directory.path().join("files")).expect("a backend");
-    let files = Files::new(runtime.clone(), backend, Ledger::new(rows), None);
+    let holds = Arc::new(TestHolds(Mutex::new(Ok(false))));
+    let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), None, holds.clone());
     // The process ended before it knew whether the first was named, and before the second was.
     let (named, forgotten) = (written(&files).await.copy, written(&files).await.copy);
     let file = FileId { key: named.key, sha256: [0; 32], scanned: false }.to_string();
@@ -89,10 +102,23 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     assert_eq!(there().await, (Ok(true), Ok(false)));
     sweeper.sweep(now.plus(29 * DAY)).await.expect("swept");
     assert_eq!(there().await, (Ok(true), Ok(false)));
-    sweeper.sweep(now.plus(31 * DAY)).await.expect("swept");
+    for (state, is_available) in [(Err(ReadError("unavailable".into())), true), (Ok(true), false)] {
+        *holds.0.lock() = state;
+        sweeper.sweep(now.plus(31 * DAY)).await.expect("swept");
+        assert_eq!((files.has(named).await, files.is_available(named).await), (Ok(true), Ok(is_available)));
+    }
+    *holds.0.lock() = Ok(false);
+    sweeper.sweep(now.plus(32 * DAY)).await.expect("swept");
     assert_eq!(there().await, (Ok(false), Ok(false)));
     let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     let page = router.page(system, SESSION, Seq(0), 500).await.expect("a page");
     assert!(page.events.iter().any(|event| matches!(event.what, EventKind::FileGone { .. })), "it is told");
+
+    let unfinished = written(&files).await.copy;
+    router.eraser().stop(SESSION).await.expect("stopped");
+    // This node has no access to its files, so the erasure ends after the marker.
+    assert!(router.eraser().erase(crate::types::JournalId::Session(SESSION)).await.is_err());
+    sweeper.sweep(now.plus(2 * DAY)).await.expect("swept");
+    assert_eq!(files.has(unfinished).await, Ok(false), "an erased conversation names no file");
     shards.stop(Duration::from_secs(5)).await;
 }

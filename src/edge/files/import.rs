@@ -91,6 +91,10 @@ async fn complete(
     let seq = match say(shared, file, request).await {
         Ok(receipt) => receipt.seq,
         Err(RequestError::Refused(Refusal::Stopped)) => return Ok(()),
+        Err(RequestError::Refused(Refusal::Erased)) => {
+            upload.discard().await;
+            return Ok(());
+        }
         Err(error) => return Err(error.into()),
     };
     let page = shared.router.page(file.who.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;

@@ -109,7 +109,7 @@ pub async fn link(
     let files = store(shared)?;
     let Shared { id, name, bytes, mime } = find(shared, &who, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
-    if is_deleted(shared, &who, session, seq).await? || !files.has(copy).await? {
+    if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
     }
     let expires = shared.runtime.now().plus(limits::FILE_LINK);
@@ -176,7 +176,7 @@ pub async fn download(
         }
     };
     let copy = FileCopy { session: file.session, key: file.key };
-    if !files.has(copy).await? {
+    if !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
     }
     let mut response = Response::new(Body::from_stream(files.read(copy, (from, to))));
@@ -276,12 +276,10 @@ pub async fn remove(
         Err(RequestError::Refused(Refusal::Stopped)) if who.roles.contains(&StaffRole::Supervisor) => {}
         // An earlier request deleted it, or recorded the deletion and then failed.
         Err(RequestError::Refused(Refusal::NoFile))
-            if is_deleted(shared, &who, session, seq).await? || !files.has(copy).await? => {}
+            if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? => {}
         Err(error) => return Err(error.into()),
     }
-    files.delete(copy).await?;
-    files.ledger.forget(&noted).await?;
-    Ok(())
+    Ok(files.retire(&noted, shared.runtime.now()).await?)
 }
 
 #[cfg(test)]

@@ -67,6 +67,7 @@ impl Answer {
                 | Code::NotInSession
                 | Code::SessionClosed
                 | Code::SessionStopped
+                | Code::SessionErased
         );
         let advice = problem.detail.to_string();
         Self { status_code, chat_ended, errors: vec![Fault { code, advice }], messages: Vec::new(), ..self }
@@ -105,6 +106,7 @@ fn code(problem: &Problem) -> u16 {
             | Code::TokenExpired
             | Code::WrongSession
             | Code::NoSession
+            | Code::SessionErased
             | Code::NotInSession,
             _,
         ) => 404,

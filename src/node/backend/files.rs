@@ -12,6 +12,7 @@ use crate::files::ledger::Ledger;
 use crate::files::retrying_store::RetryingStore;
 use crate::files::scanner::{Daemon, Scanner};
 use crate::runtime::Runtime;
+use crate::shard::api::background::erasure::Holds;
 use crate::store::rows::Rows;
 
 /// The file store, if there is one.
@@ -19,6 +20,7 @@ pub(super) fn open(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
+    holds: Arc<dyn Holds>,
 ) -> anyhow::Result<Option<Files>> {
     let rows = RetryingStore::new(rows, runtime.clone());
     let backend = match settings.files_at() {
@@ -34,5 +36,5 @@ pub(super) fn open(
     };
     let scanner = settings.files.scanner.as_deref();
     let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
-    Ok(Some(Files::new(runtime.clone(), backend, Ledger::new(rows), scanner)))
+    Ok(Some(Files::new(runtime.clone(), (backend, Ledger::new(rows)), scanner, holds)))
 }

@@ -5,6 +5,7 @@ pub mod cassandra;
 mod cluster;
 mod edge_process;
 mod embedded;
+mod erasure;
 mod export;
 mod figures;
 mod files;
@@ -96,7 +97,10 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let deadline = settings.stop.deadline.duration();
     let strangers = strangers(settings);
     let Running { router, outside, rows, cluster, isolated, relay, stop, close } = running;
-    let files = files::open(settings, &runtime, rows.clone())?;
+    let holds = Arc::new(edge::staff::admin::privacy::privacy(&*router));
+    let files = files::open(settings, &runtime, rows.clone(), holds)?;
+    let indexer = settings.search.index.then(|| start_indexer(settings, &*router));
+    router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
     let signer = auth::token::Signer::new(&router.secret());
     if let Some(files) = &files {
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
@@ -109,8 +113,8 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
     configure_console(settings, &shared.console);
-    if settings.search.index {
-        shared.indexes.set_local(start_indexer(settings, &*router));
+    if let Some(indexer) = indexer {
+        shared.indexes.set_local(indexer);
     }
     let channels = edge::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);

@@ -78,7 +78,9 @@ async fn session_waits(
         let page = match router.page(system(), head.id, from, limits::PAGE_EVENTS).await {
             Ok(page) => page,
             // A session that was removed since it was listed, or is unreadable, must not block every replay.
-            Err(RequestError::Refused(Refusal::NoSession) | RequestError::Quarantined) => break,
+            Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased) | RequestError::Quarantined) => {
+                break;
+            }
             Err(error) => return Err(error),
         };
         page.events.iter().for_each(|event| waits.add(event));

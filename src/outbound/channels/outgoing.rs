@@ -94,7 +94,14 @@ impl Channels {
         let Some(id) = FileId::parse(file) else { return Ok(None) };
         let unavailable = || Outcome::retry(DeliveryReason::Unavailable);
         let copy = FileCopy { session, key: id.key };
-        if !self.files.as_ref().ok_or_else(unavailable)?.has(copy).await.map_err(|_| unavailable())? {
+        if !self
+            .files
+            .as_ref()
+            .ok_or_else(unavailable)?
+            .is_available(copy)
+            .await
+            .map_err(|_| unavailable())?
+        {
             return Ok(None);
         }
         // Consecutive attempts must make the same link, because each SMPP segment carries a piece of it.

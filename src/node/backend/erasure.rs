@@ -1,0 +1,51 @@
+//! Gives erasures access to this node's file store and search index.
+
+use std::sync::Arc;
+
+use holdfast_indexer::Indexer;
+
+use crate::files::{FileCopy, Files};
+use crate::shard::api::Wait;
+use crate::shard::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
+use crate::types::SessionId;
+
+/// The ports of the node with this name. It may have neither a file store nor an index.
+pub(super) fn ports(node: &str, files: Option<Files>, indexer: Option<Indexer>) -> ErasurePorts {
+    ErasurePorts {
+        node: node.to_owned(),
+        files: Arc::new(NodeFiles(files)),
+        index: Arc::new(NodeIndex(indexer)),
+    }
+}
+
+struct NodeFiles(Option<Files>);
+
+impl FileDeleter for NodeFiles {
+    fn delete(&self, session: SessionId, key: u128) -> Wait<bool> {
+        let files = self.0.clone();
+        Box::pin(async move {
+            let deleted = match files {
+                Some(files) => {
+                    files.erase(FileCopy { session, key }).await.map_err(|error| error.to_string())
+                }
+                None => Err("this node has no file store; set files.url".to_owned()),
+            };
+            deleted
+                .inspect_err(|error| tracing::warn!(%session, %error, "an erasure could not delete a file"))
+                .is_ok()
+        })
+    }
+}
+
+struct NodeIndex(Option<Indexer>);
+
+impl IndexPurger for NodeIndex {
+    fn purge(&self) -> Wait<()> {
+        let indexer = self.0.clone();
+        Box::pin(async move {
+            if let Some(indexer) = indexer {
+                indexer.purge().await;
+            }
+        })
+    }
+}
