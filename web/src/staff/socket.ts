@@ -168,7 +168,7 @@ export class StaffSocket {
     }
     const session = frame.session ?? frame.ack?.session ?? frame.refused?.session;
     const model = session ? this.models.value.get(session) : undefined;
-    if (model?.receive(frame)) return;
+    if (model?.receive(frame) && frame.refused?.code !== "session_erased") return;
     if (session && frame.event) this.unopened.add(session);
     this.options.onFrame(frame);
   }

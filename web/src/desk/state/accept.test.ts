@@ -46,3 +46,15 @@ test("an offer that is taken three seconds after signing in stays on the desk un
   expect(desk.conversations.value.get("s")?.model.thread.seq).toBe(1);
   desk.stop();
 });
+
+test("a conversation that was erased leaves the desk", () => {
+  const desk = new Desk({ token: "t", agent: "ann" });
+  desk.start();
+  const socket = Socket.last;
+  socket.onopen?.();
+  socket.says({ event: { seq: 1, at: new Date().toISOString(), type: "message", by: 1, text: "Hello" }, session: "s" });
+  expect(desk.conversations.value.has("s")).toBe(true);
+  socket.says({ refused: { session: "s", status: 410, code: "session_erased" } });
+  expect(desk.conversations.value.has("s")).toBe(false);
+  desk.stop();
+});

@@ -262,6 +262,7 @@ export class Desk {
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;
     else if (frame.board) this.board.value = frame.board;
+    else if (frame.refused?.code === "session_erased" && frame.refused.session) this.close(frame.refused.session);
     else if (frame.event && frame.session) {
       const one = this.open(frame.session, true);
       if (!this.chosen.value && !this.preview.value) this.choose(frame.session, false);
