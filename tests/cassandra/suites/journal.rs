@@ -22,6 +22,7 @@ async fn ground(full: bool) -> Option<Ground> {
 async fn contract() {
     let Some(ground) = ground(false).await else { return };
     contract::all(&ground).await;
+    contract::death::late_writes_lose_to_an_erasure(&ground.corner(28)).await;
     contract::death::late_writes_lose_to_a_rewrite(&ground.corner(31)).await;
 }
 

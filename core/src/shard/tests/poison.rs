@@ -7,7 +7,7 @@ use crate::shard::api::RequestError;
 use crate::store::rows::embedded::tests::disk::Disk;
 
 /// Whoever replays this text panics.
-const POISON: &str = "replay this and panic";
+pub(super) const POISON: &str = "replay this and panic";
 
 /// The failpoint: called for each event that is replayed.
 pub(in crate::shard) fn panic_on(event: &Event) {

@@ -2,9 +2,10 @@
 
 use super::owner::{Opened, land};
 use super::{Answered as _, Corner, bodies};
+use crate::store::erasure::{Inventory, Marker, Stub};
 use crate::store::journal::record::{part_key, read_part};
 use crate::store::journal::{Epoch, keys, lists, record};
-use crate::store::rows::{Slice, Table};
+use crate::store::rows::{Mutation, Slice, Table};
 use crate::types::{JournalId, Seq};
 
 /// The record holds everything that was published; afterwards nothing else is there, and a late repeat stays dead.
@@ -94,6 +95,49 @@ pub async fn half_deleted(corner: &Corner) {
         assert_eq!(next.open(&id).await, Ok(Opened::Over(proof.clone())));
         assert_eq!(events(corner, &id, proof.parts).await, bodies(&["a", "end"]));
     }
+}
+
+/// Erased is a final state: from the marker on, every owner finds it, whatever is deleted or written late.
+pub async fn erased(corner: &Corner) {
+    let (id, late) = erase_in_steps(corner).await;
+    let marker = Marker { events: 2, files: 0 };
+    assert!(land(&*corner.rows, late).await);
+    assert_eq!(corner.owner(3).open(&id).await, Ok(Opened::Erased(marker)));
+    let inventory = Inventory::read(&*corner.rows, &id).await.answered();
+    assert!(land(&*corner.rows, inventory.deletes()).await);
+    assert_eq!(Inventory::read(&*corner.rows, &id).await.answered().remnants(), []);
+}
+
+/// An evicted owner's late writes restore no row. This is required only of a store that several nodes share.
+pub async fn late_writes_lose_to_an_erasure(corner: &Corner) {
+    let (id, late) = erase_in_steps(corner).await;
+    assert!(land(&*corner.rows, late).await);
+    assert_eq!(Inventory::read(&*corner.rows, &id).await.answered().remnants(), []);
+}
+
+/// Erases a conversation that has both its journal and its record. Also returns writes of its first owner.
+async fn erase_in_steps(corner: &Corner) -> (JournalId, Vec<Mutation>) {
+    let id = corner.session(1);
+    let JournalId::Session(session) = id else { unreachable!("the id is a session's") };
+    let mut owner = corner.owner(1);
+    owner.open(&id).await.answered();
+    assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
+    assert_eq!(owner.say(&id, &[b"end"]).await, Ok(true));
+    let proof = owner.record(&id).await.answered();
+    let stamp = lists::stamp(Epoch::new(corner.generation, 1), 1);
+    let mut late: Vec<_> = owner.writes(&id).iter().flat_map(|write| write.mutations.clone()).collect();
+    late.retain(|write| matches!(write, Mutation::Put { table: Table::Journal | Table::Heads, .. }));
+    late.push(record::rewrite_part(&id, 1, &[(Seq(1), "secret".into())], stamp));
+    late.extend([proof.put(&id), record::put_head(&id, b"secret".to_vec(), stamp)]);
+
+    let inventory = Inventory::read(&*corner.rows, &id).await.answered();
+    let marker = inventory.recorded.expect("the record is stored");
+    for step in [marker.put(&id), Stub::default().put(session)].into_iter().chain(inventory.deletes()) {
+        assert!(land(&*corner.rows, vec![step]).await);
+        assert_eq!(corner.owner(2).open(&id).await, Ok(Opened::Erased(marker)));
+    }
+    assert_eq!(Inventory::read(&*corner.rows, &id).await.answered().remnants(), []);
+    (id, late)
 }
 
 async fn events(corner: &Corner, id: &JournalId, parts: u32) -> Vec<Vec<u8>> {

@@ -61,6 +61,7 @@ pub async fn all(ground: &Ground) {
     lists::many_ends(&ground.corner(12), ground.full).await;
     death::record_then_nothing(&ground.corner(13)).await;
     death::half_deleted(&ground.corner(14)).await;
+    death::erased(&ground.corner(19)).await;
     death::rewritten_part(&ground.corner(30)).await;
     sizes::across_segments(&ground.corner(15)).await;
     sizes::big_events(&ground.corner(16)).await;

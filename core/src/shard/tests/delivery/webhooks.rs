@@ -184,3 +184,24 @@ fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
         assert_eq!(world.receiver.texts(), ["kept"]);
     });
 }
+
+#[test]
+fn an_erasure_abandons_pending_webhooks_before_and_after_the_stop() {
+    let world = World::new();
+    world.receiver.respond(|_| Outcome::retry(DeliveryReason::Unavailable));
+    live(async {
+        let (node, _) = world.start(WEBHOOK).await;
+        let (open, closed) = (session(1), session(2));
+        for id in [open, closed] {
+            accepted(&node.create(id).await);
+            accepted(&node.say(&customer(), id, ("m1", None, "secret")).await);
+        }
+        accepted(&node.ask(&customer(), closed, ("bye", None, Act::Close)).await);
+        world.calls(2, 0).await;
+        for id in [open, closed] {
+            assert!(!is_archived(&node, id).await);
+            node.router.eraser().stop(id).await.unwrap();
+            assert!(is_archived(&node, id).await);
+        }
+    });
+}

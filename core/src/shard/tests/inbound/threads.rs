@@ -10,13 +10,15 @@ use crate::session::Refusal;
 use crate::session::event::{Event, EventKind};
 use crate::session::input::Act;
 use crate::shard::api::RequestError;
-use crate::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, ThreadState};
+use crate::shard::api::messaging::inbound::{
+    Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState,
+};
 use crate::shard::api::request::Request;
 use crate::store::addresses::{AddressBook, Latest};
 use crate::store::contacts::Hasher;
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::{Batch, Mutation, Rows as _, Table};
-use crate::types::{ContactId, PartyId, SessionId};
+use crate::types::{ContactId, JournalId, PartyId, SessionId};
 
 const DAY: u64 = 86_400_000;
 
@@ -243,5 +245,24 @@ fn the_next_conversation_inherits_the_reply_window() {
         assert!(origin.history.last_inbound.is_some());
         assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), next.session);
         assert_eq!(router.prepare_conversation("fax", KIM).await, Err(Refusal::NoChannel.into()));
+    });
+}
+
+#[test]
+fn an_erased_conversation_drops_redeliveries_and_passes_new_messages_on() {
+    with_inbox(async |inbox| {
+        let (eraser, old) = (inbox.node.router.eraser(), inbox.event("m1", text("secret")));
+        let first = stored(inbox.deliver("wa", &old).await);
+        eraser.stop(first).await.unwrap();
+        eraser.erase(JournalId::Session(first)).await.unwrap();
+        assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Dropped(DropReason::Erased));
+        assert_eq!(inbox.node.router.open_conversation("wa", &[KIM.into()]).await, Ok(None));
+
+        inbox.clock.advance(1_000);
+        let second = stored(inbox.send("wa", "m2", text("new")).await);
+        assert_eq!(second, crate::shard::history::threads::successor(&inbox.hasher(), first));
+        assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Dropped(DropReason::Erased));
+        assert_eq!(stored(inbox.send("wa", "m3", text("more")).await), second);
+        assert_eq!(inbox.texts(second).await, ["new", "more"]);
     });
 }

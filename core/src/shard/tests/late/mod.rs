@@ -2,6 +2,7 @@
 //! too long, and no agent's promise is forgotten.
 
 mod days;
+mod erasure;
 mod feed;
 mod slow;
 mod weeks;

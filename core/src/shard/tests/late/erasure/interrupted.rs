@@ -1,0 +1,96 @@
+//! An erasure is stopped after each of its writes, and a successor repeats it. The evicted owner's remaining
+//! writes arrive after the successor has responded.
+
+use std::pin::pin;
+use std::sync::atomic::Ordering;
+
+use futures_util::future::{Either, join, select};
+
+use super::store::Store;
+use super::{CANARY, ERASED, FILE_KEY, Owner};
+use crate::shard::api::request::Request;
+use crate::shard::api::{RecordQuery, RequestError};
+use crate::shard::tests::delivery::until;
+use crate::shard::tests::life::{auditor, live};
+use crate::store::rows::Table;
+use crate::types::JournalId;
+
+#[test]
+fn an_erasure_that_is_interrupted_after_any_write_is_completed() {
+    for writes in 0.. {
+        let was_interrupted = live(async {
+            let old = Owner::new().await;
+            let id = old.conversation(1).await;
+            old.connection.allow(Some(writes));
+            if let Either::Left((result, _)) =
+                select(pin!(old.stop_and_erase(id)), pin!(old.connection.holds())).await
+            {
+                result.unwrap();
+                return false;
+            }
+            let new = old.successor().await;
+            let marker = new.stop_and_erase(id).await.unwrap();
+            assert!(marker.events > 5 && marker.files == 1, "{marker:?} after {writes} writes");
+            assert!(new.files.deleted.lock().contains(&(id, FILE_KEY)), "after {writes} writes");
+            new.assert_erased(id, &format!("after {writes} writes")).await;
+            old.connection.release().await;
+            new.assert_erased(id, &format!("late writes after {writes}")).await;
+            assert_eq!(new.stop_and_erase(id).await, Ok(marker));
+            until("the list", async || !new.is_listed(id).await).await;
+            true
+        });
+        if !was_interrupted {
+            return assert!(writes > 15, "only {writes} writes were interrupted");
+        }
+    }
+}
+
+#[test]
+fn an_erasure_waits_for_a_delayed_write_on_a_store_without_tombstones() {
+    live(async {
+        let owner = Owner::install(Store::new(false)).await;
+        let id = owner.conversation(1).await;
+        owner.eraser.stop(id).await.unwrap();
+        until("the archiving", async || !owner.is_listed(id).await).await;
+        // An owner that loads a record for no request stores part 0 again.
+        owner.connection.allow(Some(0));
+        let load = async {
+            loop {
+                let request = Request::Published { journal: JournalId::Session(id), load: true };
+                owner.node.router.send(request).await.unwrap();
+                tokio::task::yield_now().await;
+            }
+        };
+        select(pin!(owner.connection.holds()), pin!(load)).await;
+        owner.connection.allow(None);
+        let release = async {
+            // These reads take far longer than an erasure that does not wait.
+            for _ in 0..20 {
+                assert!(owner.store.find(CANARY).await.contains(&Table::Records));
+            }
+            owner.connection.release().await;
+        };
+        join(owner.eraser.erase(JournalId::Session(id)), release).await.0.unwrap();
+        owner.assert_erased(id, "after the delayed write").await;
+    });
+}
+
+#[test]
+fn an_unavailable_file_store_delays_the_deletion_but_not_its_effect() {
+    live(async {
+        let owner = Owner::new().await;
+        let id = owner.conversation(1).await;
+        owner.files.is_down.store(true, Ordering::Relaxed);
+        assert_eq!(owner.stop_and_erase(id).await, Err(RequestError::Unknown));
+        assert_eq!(owner.node.all(id).await, Err(ERASED));
+        assert_eq!(owner.node.router.journals().conversation(id).await, Ok(None));
+        let listed = owner.node.router.records(auditor(), RecordQuery::default()).await.unwrap();
+        assert_eq!(listed.heads, []);
+        assert!(owner.eraser.remnants(JournalId::Session(id)).await.unwrap().contains(&Table::Records));
+
+        owner.files.is_down.store(false, Ordering::Relaxed);
+        owner.stop_and_erase(id).await.unwrap();
+        assert!(owner.files.deleted.lock().contains(&(id, FILE_KEY)));
+        owner.assert_erased(id, "after the retry").await;
+    });
+}

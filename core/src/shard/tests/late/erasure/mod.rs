@@ -1,0 +1,144 @@
+//! Erasure through the router: of journals in every state, of contacts, and interrupted after each write.
+
+mod contacts;
+mod interrupted;
+mod states;
+mod store;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use parking_lot::Mutex;
+
+use self::store::{Connection, Store};
+use crate::session::Refusal;
+use crate::session::event::Notice;
+use crate::session::input::Act;
+use crate::shard::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
+use crate::shard::api::{RecordQuery, RequestError, Wait, place};
+use crate::shard::start;
+use crate::shard::tests::delivery::until;
+use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
+use crate::store::erasure::Marker;
+use crate::store::reading;
+use crate::store::rows::Table;
+use crate::types::file::FileId;
+use crate::types::{Audience, ContactId, JournalId, SessionId};
+
+/// The text that must not survive.
+const CANARY: &str = "canary";
+const FILE_KEY: u128 = 7;
+const ERASED: RequestError = RequestError::Refused(Refusal::Erased);
+
+/// A file store that records its deletions.
+#[derive(Default)]
+struct Files {
+    deleted: Mutex<BTreeSet<(SessionId, u128)>>,
+    is_down: AtomicBool,
+}
+
+impl FileDeleter for Files {
+    fn delete(&self, session: SessionId, key: u128) -> Wait<bool> {
+        let is_up = !self.is_down.load(Ordering::Relaxed);
+        self.deleted.lock().extend(is_up.then_some((session, key)));
+        Box::pin(std::future::ready(is_up))
+    }
+}
+
+struct NoIndex;
+
+impl IndexPurger for NoIndex {
+    fn purge(&self) -> Wait<()> {
+        Box::pin(std::future::ready(()))
+    }
+}
+
+/// A single node. Starting another on its store evicts it.
+struct Owner {
+    node: Node,
+    eraser: Arc<dyn Eraser>,
+    store: Arc<Store>,
+    connection: Arc<Connection>,
+    files: Arc<Files>,
+    clock: Arc<Clock>,
+}
+
+impl Owner {
+    /// A new installation on a store with tombstones.
+    async fn new() -> Self {
+        Self::install(Store::new(true)).await
+    }
+
+    async fn install(store: Arc<Store>) -> Self {
+        let owner = Self::on(store, Arc::default(), Clock::new()).await;
+        let service = "[service.support]\nasync = true\nfiles = { keep = '30d' }\n";
+        owner.node.router.apply_center(0, center().replace("[service.support]\n", service)).await.unwrap();
+        until("the backfill", async || owner.node.router.contacts().backfill().await.unwrap().is_some())
+            .await;
+        owner
+    }
+
+    async fn on(store: Arc<Store>, files: Arc<Files>, clock: Arc<Clock>) -> Self {
+        let connection = Connection::new(store.clone());
+        let router = start(clock.runtime(), connection.clone(), SHARDS).await.unwrap().router;
+        let node = Node { router, store: store.rows.clone() };
+        let ports = ErasurePorts { node: "one".into(), files: files.clone(), index: Arc::new(NoIndex) };
+        node.router.support_erasure(ports);
+        Self { eraser: node.router.eraser(), node, store, connection, files, clock }
+    }
+
+    async fn successor(&self) -> Self {
+        Self::on(self.store.clone(), self.files.clone(), self.clock.clone()).await
+    }
+
+    /// Creates a conversation with these contact attributes, and waits for its head and its link.
+    async fn visit(&self, number: u64, attributes: &[(&str, &str)]) -> (SessionId, ContactId) {
+        let (id, mut act) = (session(number), birth());
+        if let Act::Create { birth, .. } = &mut act {
+            let attributes = attributes.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
+            birth.contact = attributes.collect::<BTreeMap<_, _>>();
+        }
+        accepted(&self.node.ask(&customer(), id, ("create", None, act)).await);
+        let head = async || self.node.router.contacts().head(id).await.unwrap();
+        until("the link", async || head().await.is_some_and(|head| head.contact_id.is_some())).await;
+        (id, head().await.and_then(|head| head.contact_id).unwrap())
+    }
+
+    /// An open conversation with the canary in an attribute, a message and the name of a file.
+    async fn conversation(&self, number: u64) -> SessionId {
+        let (id, _) = self.visit(number, &[("email", "kim@example.com"), ("order", CANARY)]).await;
+        accepted(&self.node.say(&customer(), id, ("m1", None, CANARY)).await);
+        let file = FileId { key: FILE_KEY, sha256: [0; 32], scanned: false }.to_string();
+        let notice =
+            Notice::File { file, name: CANARY.into(), bytes: 1, mime: "text/plain".into(), meta: None };
+        let share = Act::Notice { notice, audience: Audience::All };
+        accepted(&self.node.ask(&customer(), id, ("file", None, share)).await);
+        id
+    }
+
+    async fn stop_and_erase(&self, id: SessionId) -> Result<Marker, RequestError> {
+        self.eraser.stop(id).await?;
+        self.eraser.erase(JournalId::Session(id)).await
+    }
+
+    async fn is_listed(&self, id: SessionId) -> bool {
+        let active = reading::active(&*self.store.rows, place::shard_of_session(id, SHARDS)).await.unwrap();
+        active.rows.iter().any(|(_, listed)| *listed == JournalId::Session(id))
+    }
+
+    /// Asserts that the store's only conversation with the canary is gone from every reader and every row.
+    async fn assert_erased(&self, id: SessionId, when: &str) {
+        let router = &self.node.router;
+        assert_eq!(self.node.all(id).await, Err(ERASED), "{when}");
+        assert_eq!(self.node.create(id).await, Err(ERASED), "{when}");
+        assert_eq!(router.journals().conversation(id).await, Ok(None), "{when}");
+        let listed =
+            router.records(auditor(), RecordQuery { limit: 50, ..RecordQuery::default() }).await.unwrap();
+        assert!(listed.heads.iter().all(|(listed, _)| *listed != id), "{when}");
+        assert_eq!(self.eraser.remnants(JournalId::Session(id)).await, Ok(Vec::new()), "{when}");
+        assert_eq!(self.store.find(CANARY).await, [], "{when}");
+        assert_eq!(self.store.count(Table::RecordIndex, b"contact").await, 0, "{when}");
+        assert_eq!(self.store.count(Table::Contacts, b"h").await, 0, "{when}");
+    }
+}

@@ -1,0 +1,190 @@
+//! Journals are erased in every state.
+
+use std::sync::atomic::Ordering;
+
+use super::{CANARY, ERASED, FILE_KEY, Owner};
+use crate::agent::event::AgentAct;
+use crate::session::event::Park;
+use crate::session::input::Act;
+use crate::session::{Head, Refusal, Session};
+use crate::shard::api::background::erasure::Stopped;
+use crate::shard::api::parking::Paging;
+use crate::shard::api::request::Request;
+use crate::shard::api::{Delivery, Mailbox, Principal, RequestError};
+use crate::shard::history::records::{clear_list, month};
+use crate::shard::tests::delivery::until;
+use crate::shard::tests::life::{accepted, auditor, customer, live, session, staff};
+use crate::shard::tests::poison::POISON;
+use crate::store::codec::encode_head;
+use crate::store::erasure::Marker;
+use crate::store::journal::record::{self, Parts};
+use crate::store::reading;
+use crate::store::rows::Table;
+use crate::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId, Time};
+
+const OPEN: Result<Marker, RequestError> = Err(RequestError::Refused(Refusal::SessionOpen));
+
+#[test]
+fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full() {
+    live(async {
+        let owner = Owner::new().await;
+        let id = owner.conversation(1).await;
+        owner.node.serve("ann", id).await;
+        let (mailbox, mut deliveries) = Mailbox::open(256);
+        owner.node.router.attach(customer(), id, Seq(0), mailbox).await.unwrap();
+        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
+        let forged = owner.node.ask(&auditor(), id, ("stop", None, Act::StopForErasure)).await;
+        assert_eq!(forged, Err(Refusal::NotAllowed.into()));
+        assert!(owner.store.find(CANARY).await.contains(&Table::Journal));
+
+        owner.store.is_full.store(true, Ordering::Relaxed);
+        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Archived));
+        let events = owner.node.all(id).await.unwrap().last().unwrap().seq.0;
+        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, Ok(Marker { events, files: 1 }));
+        while !matches!(deliveries.recv().await.unwrap(), Delivery::Ended { resume: false, .. }) {}
+        until("the release", async || owner.node.agent("ann").await.held.is_empty()).await;
+        owner.assert_erased(id, "open").await;
+        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Erased));
+        assert_eq!(owner.node.router.summary(staff("ann"), id).await.err(), Some(ERASED));
+        let stranger = Principal { units: vec!["other".into()], ..auditor() };
+        assert_eq!(owner.node.router.summary(stranger, id).await.err(), Some(Refusal::NoSession.into()));
+        assert_eq!(owner.eraser.purge_search().await.purged, ["one"]);
+    });
+}
+
+#[test]
+fn a_parked_and_dormant_conversation_leaves_its_workbin_and_never_wakes() {
+    live(async {
+        let owner = Owner::new().await;
+        let id = owner.conversation(1).await;
+        owner.node.serve("ann", id).await;
+        accepted(&owner.node.ask(&staff("ann"), id, ("park", None, Act::Park(Park::default()))).await);
+        until("dormancy", async || {
+            owner.clock.advance(5_000);
+            !owner.is_listed(id).await
+        })
+        .await;
+        assert_eq!(owner.store.count(Table::Workbins, b"").await, 1);
+        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
+
+        owner.stop_and_erase(id).await.unwrap();
+        assert_eq!(owner.store.count(Table::Workbins, b"").await, 0);
+        until("the wake-up to be deleted", async || {
+            owner.clock.advance(3_600_000);
+            !owner.store.find(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Wakeups)
+        })
+        .await;
+        owner.assert_erased(id, "dormant").await;
+    });
+}
+
+#[test]
+fn a_quarantined_conversation_is_erased_without_a_record() {
+    live(async {
+        let old = Owner::new().await;
+        let id = old.conversation(1).await;
+        accepted(&old.node.say(&customer(), id, ("m2", None, POISON)).await);
+        let owner = old.successor().await;
+        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Quarantined));
+        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, Ok(Marker::default()));
+        assert!(owner.files.deleted.lock().contains(&(id, FILE_KEY)));
+        owner.assert_erased(id, "quarantined").await;
+        until("the list", async || !owner.is_listed(id).await).await;
+    });
+}
+
+fn head(id: SessionId, started: Time) -> Head {
+    let contact = [("order".to_owned(), CANARY.to_owned())].into();
+    Head { service: "support".into(), unit: "demo".into(), contact, started, ..Session::new(id).head() }
+}
+
+#[test]
+fn an_interrupted_import_is_erased_with_its_clear_text_index_row() {
+    live(async {
+        let (owner, id) = (Owner::new().await, session(1));
+        let (journal, head) = (JournalId::Session(id), head(id, owner.clock.runtime().now()));
+        let clear =
+            record::index(&clear_list("order", CANARY), &month(head.started), head.started, &journal, 1);
+        let (mut rows, mut parts) =
+            (vec![record::put_head(&journal, encode_head(&head), 9), clear], Parts::default());
+        for seq in 1..=3 {
+            rows.extend(parts.push(&journal, Seq(seq), CANARY.into()));
+            rows.extend(parts.close(&journal));
+        }
+        owner.store.write(rows).await.unwrap();
+        assert_eq!(owner.store.find(CANARY).await.len(), 5);
+        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Empty));
+        assert_eq!(owner.eraser.erase(journal).await, Ok(Marker::default()));
+        owner.assert_erased(id, "half imported").await;
+    });
+}
+
+#[test]
+fn an_imported_marker_keeps_its_counts_and_only_a_stub() {
+    live(async {
+        let (owner, id) = (Owner::new().await, session(1));
+        let (marker, head) = (Marker { events: 9, files: 2 }, head(id, owner.clock.runtime().now()));
+        let imported = owner.eraser.import_marker(JournalId::Session(id), marker, Some(head.clone()));
+        assert_eq!(imported.await, Ok(marker));
+        owner.assert_erased(id, "imported").await;
+        assert_eq!(owner.stop_and_erase(id).await, Ok(marker));
+        let stub = owner.node.router.contacts().stub(id).await.unwrap().unwrap();
+        assert_eq!((stub.unit, stub.started), (head.unit, head.started));
+        assert_eq!(owner.store.count(Table::RecordIndex, b"all").await, 1);
+    });
+}
+
+#[test]
+fn reopening_and_threads_skip_an_erased_conversation() {
+    live(async {
+        let owner = Owner::new().await;
+        let reopen = async |session| {
+            let response = owner.node.router.send(Request::Reopen { session, party: PartyId(1) }).await;
+            response.map(|response| response.into_reopened().unwrap().0)
+        };
+        let first = owner.conversation(1).await;
+        accepted(&owner.node.ask(&customer(), first, ("bye", None, Act::Close)).await);
+        let second = reopen(first).await.unwrap();
+        owner.stop_and_erase(second).await.unwrap();
+        assert_eq!(reopen(second).await, Err(ERASED));
+        let third = reopen(first).await.unwrap();
+        assert!(third != second && reopen(first).await == Ok(third));
+        until("the thread", async || {
+            let page = owner.node.router.thread(first, Paging { limit: 10, cursor: None }).await.unwrap();
+            page.heads.iter().map(|(id, _)| *id).eq([first, third])
+        })
+        .await;
+    });
+}
+
+#[test]
+fn an_agents_days_are_erased_except_the_newest() {
+    live(async {
+        let (owner, ann) = (Owner::new().await, || AgentId("ann".into()));
+        let day = |run| JournalId::Agent(ann(), run);
+        let work = async |owner: &Owner, run: u32, device: &str| {
+            let sign_in =
+                AgentAct::SignIn { device: device.into(), capacity: 2, queues: vec!["support".into()] };
+            for (id, act) in [("in", sign_in), ("out", AgentAct::SignOut { device: device.into() })] {
+                owner.node.router.ask_agent(ann(), MessageId(format!("{id}-{run}")), act).await.unwrap();
+            }
+            until("the record", async || {
+                reading::proof(&*owner.store.rows, &day(run)).await.unwrap().is_some()
+            })
+            .await;
+        };
+        work(&owner, 1, CANARY).await;
+        assert_eq!(owner.eraser.erase(day(1)).await, OPEN);
+        work(&owner, 2, "desk").await;
+        assert!(owner.eraser.erase(day(1)).await.unwrap().events > 0);
+        assert_eq!((owner.eraser.erase(day(2)).await, owner.eraser.erase(day(3)).await), (OPEN, OPEN));
+        assert_eq!(owner.store.find(CANARY).await, []);
+        assert_eq!(owner.eraser.remnants(day(1)).await, Ok(Vec::new()));
+        assert_eq!(owner.node.router.journals().agent_day(ann(), 1).await, Ok(None));
+
+        let next = owner.successor().await;
+        work(&next, 3, "desk").await;
+        let events = next.node.router.agent_availability(ann(), (Time(0), Time(u64::MAX))).await.unwrap();
+        assert_eq!(events.iter().filter(|event| event.seq == Seq(1)).count(), 2);
+    });
+}
