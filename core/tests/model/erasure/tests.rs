@@ -1,0 +1,25 @@
+//! Erasure holds with and without a record, and fails with each of its rules broken.
+
+use super::{Break, COMPLETE, Erasure, FINAL, NEVER_EMPTY};
+use crate::search::{fails, holds};
+
+#[test]
+fn an_erasure_is_final_and_complete() {
+    holds("erasure of a record", Erasure { has_record: true, broken: None });
+    holds("erasure of a quarantined journal", Erasure { has_record: false, broken: None });
+}
+
+#[test]
+fn every_broken_rule_of_erasure_is_detected() {
+    let cases = [
+        (Break::MarkerNotRead, true, NEVER_EMPTY),
+        (Break::MarkerLast, true, NEVER_EMPTY),
+        (Break::FoundMarkerTrusted, true, NEVER_EMPTY),
+        (Break::StubFirst, false, COMPLETE),
+        (Break::EventsFirst, true, COMPLETE),
+        (Break::LowTimestamp, true, COMPLETE),
+    ];
+    for (rule, has_record, property) in cases {
+        fails(&format!("erasure {rule:?}"), Erasure { has_record, broken: Some(rule) }, &[property, FINAL]);
+    }
+}
