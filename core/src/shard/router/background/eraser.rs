@@ -49,9 +49,16 @@ impl NodeEraser {
             after: None,
             act: Act::StopForErasure,
         };
-        match (self.send)(Request::Change { who, session, ask }).await {
+        match (self.send)(Request::Change { who: who.clone(), session, ask }).await {
             Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::Erased)) => {}
             Err(RequestError::Refused(Refusal::NoSession)) => return Ok(Stopped::Empty),
+            // An id without events has no service either.
+            Err(error @ RequestError::Refused(Refusal::Malformed { field: "service", .. })) => {
+                return match (self.send)(Request::Summary { session, who }).await {
+                    Err(RequestError::Refused(Refusal::NoSession)) => Ok(Stopped::Empty),
+                    _ => Err(error),
+                };
+            }
             Err(RequestError::Quarantined) => return Ok(Stopped::Quarantined),
             Err(error) => return Err(error),
         }

@@ -164,7 +164,7 @@ impl Export {
         bytes: u64,
     ) -> Result<bool> {
         let Some(files) = &self.shared.files else { return Ok(false) };
-        if !files.has(copy).await? {
+        if !files.is_available(copy).await? {
             return Ok(false);
         }
         archive.add(path, "").await?;
