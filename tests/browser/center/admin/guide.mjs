@@ -97,7 +97,7 @@ async function changeAndRollBack(ann) {
   await ann.go(named("Versions"));
   await ann.page.getByRole("link", { name: named("Version 3") }).click();
   await ann.press(named("Roll back to version 2"));
-  await ann.page.getByRole("dialog").getByText(`Greeting: ${GREETING} instead of A greeting by mistake`).waitFor();
+  await ann.page.getByRole("dialog").getByText(`Greeting: “${GREETING}” instead of “A greeting by mistake”`).waitFor();
   await look(ann.page, "admin-rollback");
   await ann.press(named("Apply as version 4"));
   await ann.page.getByRole("heading", { level: 1, name: "Version 4" }).waitFor();

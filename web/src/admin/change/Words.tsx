@@ -25,7 +25,9 @@ export function keyChangeText({ section, path, from, to, only }: KeyChangeProps)
   const values = { label: pathLabel(section, path), from: valueText(schema, from), to: valueText(schema, to) };
   if (only === "fact" || (isSecret(schema) && values.from === values.to)) return t("words.replaced", values);
   if (to === undefined && schema.default === undefined) return t("words.removed", values);
-  return t(only === "new" || (from === undefined && schema.default === undefined) ? "words.set" : "words.changed", values);
+  if (only === "new" || (from === undefined && schema.default === undefined)) return t("words.set", values);
+  const isProse = !isSecret(schema) && ["text", "localized"].includes(schema["x-kind"] ?? "");
+  return t(isProse ? "words.changedText" : "words.changed", values);
 }
 
 function sentence({ section, name, key, kind, from, to, secret }: Change): string {

@@ -37,6 +37,7 @@ export default {
   "words.entry.removed": "{entry} is deleted",
   "words.entry.changed": "{entry} is changed",
   "words.changed": "{label}: {to} instead of {from}",
+  "words.changedText": "{label}: “{to}” instead of “{from}”",
   "words.set": "{label}: {to}",
   "words.removed": "{label}: no longer set",
   "words.replaced": "{label}: changed",
