@@ -64,12 +64,7 @@ async fn visit(node: &Node, service: &str, text: &str) -> Customer {
 async fn fill(node: &Node, customer: &Customer) -> String {
     let post = async |path: &str, body: Value| admin(node, "POST", path).json(&body).send().await.good();
     let path = format!("/v1/sessions/{}", customer.session);
-    customer
-        .ask("POST", "/files?name=..%5CCON%3Cb%3E%20l%C3%BCd.png")
-        .text_body(picture())
-        .send()
-        .await
-        .good();
+    customer.ask("POST", "/files?name=CON%3A%3Cb%3E%20l%C3%BCd.png").text_body(picture()).send().await.good();
     let removed = customer.ask("POST", "/files?name=removed.txt").text("removedword").send().await.good();
     assert_eq!(customer.ask("DELETE", &format!("/files/{}", removed["seq"])).send().await.status, 204);
     admin(node, "POST", &format!("{path}/files?name=check.txt&audience=staff"))

@@ -147,7 +147,10 @@ async fn gms_history(node: &Node, sue: &Agent) {
     let [id, user, key, alias] =
         ["chatId", "userId", "secureKey", "alias"].map(|name| chat[name].as_str().expect(name));
     let fields = [("userId", user), ("secureKey", key), ("alias", alias), ("transcriptPosition", "1")];
-    let seq = self::post(sue, id, "messages", json!({"text": "Code canary7"})).await.good()["seq"].clone();
+    let seq = self::post(&Agent::with_token(node, KEY), id, "messages", json!({"text": "Code canary7"}))
+        .await
+        .good()["seq"]
+        .clone();
     redact(sue, id, &seq, range(5, 12)).await.good();
     let history = post(format!("{base}/{id}/refresh"), &fields).await.text;
     assert!(history.contains("Code *******") && !history.contains(CANARY), "{history}");

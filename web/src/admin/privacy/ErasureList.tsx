@@ -13,7 +13,7 @@ import { explain, saveFile, usePolling } from "./requests.ts";
 const saveKey = async () => saveFile((await callStaff("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
 
 async function saveCertificate(id: string): Promise<void> {
-  const certificates = await callStaff("GET /v1/admin/erasures/{id}/certificate", { path: { id } });
+  const certificates = await callStaff("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: id } });
   saveFile(JSON.stringify(certificates, null, 2), `erasure-${id}.json`);
 }
 

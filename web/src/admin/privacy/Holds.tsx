@@ -103,7 +103,7 @@ function Place({ subject, onPlaced }: { subject: Subject; onPlaced: (alreadyEras
 function Release({ hold: { id, reference }, onClose }: { hold: LegalHold; onClose: () => void }) {
   const { busy, error, run } = useAction(explain);
   const release = async () => {
-    await callStaff("DELETE /v1/admin/holds/{id}", { path: { id } }).catch((problem) => {
+    await callStaff("DELETE /v1/admin/holds/{hold}", { path: { hold: id } }).catch((problem) => {
       // Another admin, or an attempt whose response was lost, has released it.
       if (!(problem instanceof Problem && problem.status === 404)) throw problem;
     });

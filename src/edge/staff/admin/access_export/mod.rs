@@ -12,10 +12,13 @@ mod conversation;
 mod export;
 mod html;
 
+use axum::body::Body;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use holdfast_audit::Event;
 use holdfast_privacy::api::NewErasure;
 use serde::Deserialize;
+use tokio::sync::OwnedSemaphorePermit;
 use utoipa::ToSchema;
 
 use self::export::Export;
@@ -82,24 +85,29 @@ async fn create_access_export(
     let scope = if internal { "with" } else { "without" };
     let detail = format!("{} conversations, {scope} internal data", preview.count);
     let event = caller.event("access_export").object(subject).detail(detail);
-    let (sender, body) = BodySender::channel(shared.runtime.clone());
-    let export = Export { shared: shared.0.clone(), router: router.0, contact, sessions, internal };
-    let (started, start) = oneshot::channel();
-    shared.runtime.spawn(Box::pin(async move {
+    let export = Export { shared: shared.0, router: router.0, contact, sessions, internal };
+    let body = start(export, event, permit).await?;
+    let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
+    Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)
+        .into_response())
+}
+
+/// Stores the `requested` entry, and writes the archive in a task that then records the outcome.
+async fn start(export: Export, event: Event, permit: OwnedSemaphorePermit) -> Result<Body, Problem> {
+    let runtime = export.shared.runtime.clone();
+    let ((sender, body), (started, has_started)) = (BodySender::channel(runtime.clone()), oneshot::channel());
+    runtime.spawn(Box::pin(async move {
         let _permit = permit;
         let change = match export.shared.begin_change(event).await {
             Ok(change) => change,
             Err(problem) => return drop(started.send(Err(problem))),
         };
-        drop(started.send(Ok(())));
+        drop(started.send(Ok(body)));
         let result = export.write(sender).await;
         if let Err(problem) = &result {
             tracing::warn!(error = %problem.detail, "an access export failed midway, and its response is aborted");
         }
         change.finish(outcome(&result), None).await;
     }));
-    start.await.map_err(|_| Code::Internal)??;
-    let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
-    Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)
-        .into_response())
+    has_started.await.map_err(|_| Code::Internal)?
 }
