@@ -144,7 +144,7 @@ var u = {
 	"channel.disconnected": "Not connected to the provider",
 	"failed.title": "Failed deliveries",
 	"failed.newest": "These are the newest {count}.",
-	"failed.none": "No conversation has a failed delivery.",
+	"failed.none": "No conversation of your units has a failed delivery.",
 	"failed.forbidden": "Listing conversations requires the role supervisor.",
 	"help.password": "Only a hash of it is stored. It is required unless the agent uses single sign-on.",
 	"help.key": "Programs send it as a bearer token.",

@@ -143,7 +143,7 @@ var e = {
 	"channel.disconnected": "Nicht mit dem Anbieter verbunden",
 	"failed.title": "Fehlgeschlagene Zustellungen",
 	"failed.newest": "Dies sind die neuesten {count}.",
-	"failed.none": "Kein Gespräch hat eine fehlgeschlagene Zustellung.",
+	"failed.none": "Kein Gespräch Ihrer Einheiten hat eine fehlgeschlagene Zustellung.",
 	"failed.forbidden": "Zum Auflisten von Gesprächen ist die Rolle Supervisor nötig.",
 	"help.password": "Gespeichert wird nur ein Hash. Es ist erforderlich, sofern der Agent kein Single Sign-on nutzt.",
 	"help.key": "Programme senden ihn als Bearer-Token.",

@@ -208,7 +208,7 @@ var so = 300, co = (e) => e instanceof tn && e.status === 412, lo = class {
 	}
 	start() {
 		let e = ee(() => {
-			let e = this.entries.value.map((e) => oo(e, W(e.section))), t = this.lostSecrets.value || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !L(e, t));
+			let e = this.entries.value.map((e) => oo(e, W(e.section))), t = this.lostSecrets.value && e.length > 0 || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !L(e, t));
 			this.store.set("draft", {
 				entries: n,
 				note: this.note.value,
@@ -727,11 +727,11 @@ function ll() {
 					role: "status",
 					children: k("change.intervening", { version: i.version })
 				}), w(sl, { changes: i.changes })] }),
-				n && w(rl, { diff: n.diff }),
 				n && w(lc, {
 					outcome: n,
 					entries: r
 				}),
+				n && w(rl, { diff: n.diff }),
 				w(ru, { draft: e })
 			] })
 		]
@@ -864,7 +864,7 @@ function nu(e) {
 		Icon: g,
 		text: k("change.conflicts")
 	};
-	let [r, i] = [t?.errors.length ?? 0, t?.warnings.length ?? 0];
+	let r = t?.errors.length ?? 0, i = t ? t.warnings.length + t.retention.length + Number(t.removes_own_access) : 0;
 	return r > 0 ? {
 		Icon: g,
 		text: k("change.errors", { count: r })
@@ -2329,7 +2329,7 @@ function ag({ graph: e, onSelect: t }) {
 							" ",
 							w("span", {
 								class: "soft",
-								children: ds(`step.${e.action}`)
+								children: ["· ", ds(`step.${e.action}`)]
 							})
 						] }),
 						e.condition && w("span", {
@@ -2763,7 +2763,7 @@ var t1 = [
 	["service", 1]
 ];
 function n1() {
-	let e = H.value, t = y(() => cu(e), String(e)).data.value;
+	let e = H.value, t = y(async () => e > 1 ? cu(e) : null, String(e)).data.value;
 	return w(A, {
 		title: k("page.home"),
 		children: [
@@ -2802,7 +2802,7 @@ function n1() {
 					})
 				] })] }, e))
 			}),
-			t && e > 1 && w(u, { children: [
+			t && w(u, { children: [
 				w("h2", { children: k("home.latest") }),
 				w("p", { children: [
 					w(j, {
