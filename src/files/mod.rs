@@ -98,7 +98,14 @@ impl Files {
     /// # Errors
     /// The store or the file store gives no certain answer.
     pub async fn begin(&self, session: SessionId) -> Result<Upload, FilesError> {
-        let copy = FileCopy { session, key: self.runtime.random() };
+        self.begin_copy(FileCopy { session, key: self.runtime.random() }).await
+    }
+
+    /// Begins a copy under a given key, which an imported event names.
+    ///
+    /// # Errors
+    /// The store or the file store does not respond.
+    pub async fn begin_copy(&self, copy: FileCopy) -> Result<Upload, FilesError> {
         let noted = self.note(copy).await?;
         Ok(Upload { writer: self.backend.write(copy), copy, noted, files: self.clone() })
     }
@@ -204,6 +211,14 @@ impl Upload {
     /// Somebody names the copy: it stays, for as long as the service keeps files. What fails here is done by the next sweep.
     pub async fn keep(self, keep: Option<u64>) {
         let _ = self.files.ledger.settle(&self.noted, keep).await;
+    }
+
+    /// Keeps an imported copy until it expires. One that has expired already is retired.
+    pub async fn keep_until(self, expires: Option<Time>) -> Result<(), FilesError> {
+        if expires.is_some_and(|expires| expires <= self.noted.at) {
+            return self.files.retire(&self.noted, self.noted.at).await;
+        }
+        self.files.ledger.settle(&self.noted, expires.map(|expires| expires.since(self.noted.at))).await
     }
 
     /// Nobody names the copy, and nobody ever will. What fails here is done by the next sweep.

@@ -1,11 +1,11 @@
 //! The data of each kind of entry. The field numbers are part of the archive format.
 
+use bytes::Bytes;
 use holdfast_core::codec::Row;
 use holdfast_core::contact::{Link, Note, Profile};
 use holdfast_core::store::addresses::StoredFlags;
-use holdfast_core::types::{JournalId, Time};
-
-use crate::entry::Stored;
+use holdfast_core::store::erasure::Marker;
+use holdfast_core::types::{AgentId, JournalId, Time};
 
 /// An archived conversation or working day.
 #[derive(Clone, Row)]
@@ -38,12 +38,12 @@ impl JournalBody {
 #[derive(Clone, PartialEq, Eq, Row)]
 pub(crate) struct StoredEvent {
     #[store(1)]
-    pub bytes: Stored,
+    pub bytes: Bytes,
 }
 
 impl From<Vec<u8>> for StoredEvent {
     fn from(bytes: Vec<u8>) -> Self {
-        Self { bytes: Stored(bytes) }
+        Self { bytes: bytes.into() }
     }
 }
 
@@ -68,4 +68,30 @@ pub(crate) struct ContactBody {
     pub changed: Time,
     #[store(3)]
     pub notes: Vec<Note>,
+}
+
+/// What remains of an erased conversation or working day.
+#[derive(Clone, Row)]
+pub(crate) struct ErasedBody {
+    #[store(1)]
+    pub id: JournalId,
+    #[store(2)]
+    pub marker: Marker,
+    /// A conversation's stub, in the stored form of a head.
+    #[store(3)]
+    pub stub: Option<Bytes>,
+    #[store(4)]
+    pub statistics: Option<Bytes>,
+}
+
+/// The single sign-on state of an account, in the stored forms.
+#[derive(Clone, Row)]
+pub(crate) struct PersonBody {
+    #[store(1)]
+    pub agent: AgentId,
+    /// Set if the account exists only through single sign-on.
+    #[store(2)]
+    pub person: Option<Bytes>,
+    #[store(3)]
+    pub binding: Bytes,
 }

@@ -1,23 +1,24 @@
 //! Finished journals as they come from outside: decoded, checked and replayed before anything is stored.
 
+use std::ops::Range;
+
 use holdfast_core::agent::AgentDay;
 use holdfast_core::agent::event::AgentEventKind;
 use holdfast_core::codec::{DecodeError, Decoded};
 use holdfast_core::limits;
-use holdfast_core::session::event::{Event, EventKind};
+use holdfast_core::session::event::{Event, EventKind, Notice};
 use holdfast_core::session::{Phase, Session};
 use holdfast_core::store::codec::{
     decode_agent_event, decode_event, encode_agent, encode_event, encode_session,
 };
+use holdfast_core::types::file::FileId;
 use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 use crate::body::{JournalBody, StoredEvent};
 use crate::entry::{ENTRY_BYTES, Entry, Kind};
 
-/// The start of 1995. An earlier time is a conversion error.
-const EARLIEST: Time = Time(788_918_400_000);
-/// The start of 2200.
-const LATEST: Time = Time(7_258_118_400_000);
+/// From 1995 until 2200. Any other time is the result of an error.
+pub(crate) const PLAUSIBLE: Range<Time> = Time(788_918_400_000)..Time(7_258_118_400_000);
 /// The longest journal, in milliseconds: five years. Statistics have rows for each quarter hour of it.
 const LONGEST: u64 = 5 * 366 * 86_400_000;
 /// The most bytes of a journal's state, which is stored in one row.
@@ -25,7 +26,7 @@ const STATE_BYTES: usize = 1 << 20;
 /// Events between two checks of the state's size, which also bound the time that a replay takes.
 const STATE_CHECK_EVERY: u64 = 1_024;
 /// The most bytes of a name that becomes part of a key.
-const NAME_BYTES: usize = 256;
+pub(crate) const NAME_BYTES: usize = 256;
 /// The most attributes of a conversation. Each gets a row in a list.
 const ATTRIBUTES: usize = 256;
 
@@ -77,6 +78,16 @@ impl Conversation {
         if entry.data.len() > ENTRY_BYTES { Err(Invalid::Large) } else { Ok(entry) }
     }
 
+    /// The events that name an uploaded file, with its id and size.
+    pub(crate) fn files(&self) -> impl Iterator<Item = (&Event, FileId, u64)> {
+        self.events.iter().filter_map(|event| match &event.what {
+            EventKind::Notice(Notice::File { file, bytes, .. }) => {
+                Some((event, FileId::parse(file)?, *bytes))
+            }
+            _ => None,
+        })
+    }
+
     /// The final state, and its stored form.
     pub(crate) fn replay(&self) -> Result<(Session, Vec<u8>), Invalid> {
         let (mut session, mut state) = (Session::new(self.id), Vec::new());
@@ -125,10 +136,10 @@ pub(crate) fn decode_all<E>(
     decode: fn(Seq, &[u8]) -> Decoded<E>,
 ) -> impl Iterator<Item = Result<E, Invalid>> {
     events.iter().zip((1..).map(Seq)).map(move |(event, seq)| {
-        if event.bytes.0.len() > limits::EVENT_BYTES {
+        if event.bytes.len() > limits::EVENT_BYTES {
             return Err(Invalid::LargeEvent(seq));
         }
-        decode(seq, &event.bytes.0).map_err(|error| Invalid::Event(seq, error))
+        decode(seq, &event.bytes).map_err(|error| Invalid::Event(seq, error))
     })
 }
 
@@ -140,7 +151,7 @@ pub(crate) fn encode(event: &Event) -> Result<StoredEvent, Invalid> {
 }
 
 fn check_time(seq: Seq, at: Time, first: Time) -> Result<(), Invalid> {
-    let is_valid = (EARLIEST..LATEST).contains(&at) && at.0.abs_diff(first.0) <= LONGEST;
+    let is_valid = PLAUSIBLE.contains(&at) && at.0.abs_diff(first.0) <= LONGEST;
     if is_valid { Ok(()) } else { Err(Invalid::Time(seq)) }
 }
 

@@ -1,6 +1,6 @@
 //! The unit of export and import, and the sections that group entries.
 
-use holdfast_core::codec::{Decoded, Field, Fields, Row, Store, Writer};
+use holdfast_core::codec::{Decoded, Fields, Row, Store, Writer};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -112,20 +112,6 @@ impl Section {
             Self::Erasures => "erasures",
             Self::Audit => "audit",
         }
-    }
-}
-
-/// A value in its stored form, which an entry carries unchanged.
-#[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Stored(pub Vec<u8>);
-
-impl Field<Store> for Stored {
-    fn put(&self, row: &mut Writer<'_, Store>, key: u64) {
-        row.bytes(key, &self.0);
-    }
-
-    fn get(row: &Fields<'_, Store>, key: u64) -> Decoded<Self> {
-        row.bytes(key).map(|bytes| Self(bytes.to_vec()))
     }
 }
 

@@ -98,6 +98,9 @@ impl ProfileImport {
     #[must_use]
     pub fn outcome(&self, stored: Option<&Profile>) -> ContactImported {
         let Some(stored) = stored else { return ContactImported::Added };
+        if stored.erased {
+            return ContactImported::Erased;
+        }
         let Some(stamp) = source_stamp(&stored.requests) else { return ContactImported::Conflict };
         // Deleting a note leaves the stamp as it is.
         let is_newer =

@@ -41,6 +41,16 @@ impl StoredSummary {
     /// The write of this row.
     #[must_use]
     pub fn mutation(&self, journal: &JournalId) -> Mutation {
+        Mutation::Put {
+            table: Table::Statistics,
+            partition: partition(journal),
+            clustering: Bytes::new(),
+            value: self.encode().into(),
+            timestamp: self.stamp,
+        }
+    }
+
+    pub(crate) fn encode(&self) -> Vec<u8> {
         let mut value = vec![VERSION, self.state.code()];
         let (definition, count) = (self.definition.into(), self.hashes.len() as u64);
         for number in [self.seq.0, definition, self.config, self.until.0, self.stamp.cast_unsigned(), count] {
@@ -51,16 +61,10 @@ impl StoredSummary {
             put_integer(&mut value, *hash);
         }
         put_bytes(&mut value, &self.summary.encode());
-        Mutation::Put {
-            table: Table::Statistics,
-            partition: partition(journal),
-            clustering: Bytes::new(),
-            value: value.into(),
-            timestamp: self.stamp,
-        }
+        value
     }
 
-    fn decode(value: &[u8]) -> Result<Self, DecodeError> {
+    pub(crate) fn decode(value: &[u8]) -> Result<Self, DecodeError> {
         let mut row = Reader::versioned(value, VERSION)?;
         let state = ChangeState::from_code(row.byte()?).ok_or(DecodeError("unknown journal state"))?;
         let (seq, definition, config) = (Seq(row.integer()?), small(&mut row)?, row.integer()?);

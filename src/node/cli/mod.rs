@@ -93,6 +93,9 @@ pub enum Command {
     /// Save and replay legal holds and erasure requests, and verify erasure certificates.
     #[command(subcommand)]
     Erasure(admin::erasure::Command),
+    /// Export, import and compare archives of conversations and contacts.
+    #[command(subcommand)]
+    Records(admin::records::Records),
     /// Test masking rules against sample text.
     #[command(subcommand)]
     Mask(mask::Mask),
@@ -317,6 +320,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Routing(command) => routing::run(&command),
         Command::Statistics(command) => statistics::run(&command),
         Command::Erasure(command) => admin::erasure::run(&command),
+        Command::Records(command) => admin::records::run(&command),
         Command::Mask(command) => mask::run(&command),
         Command::Cluster(command) => cluster::run(&command),
         Command::Schema(command) => schema::run(command),

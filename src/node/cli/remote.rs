@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::{Context as _, bail};
+use anyhow::Context as _;
 use reqwest::ClientBuilder;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::de::DeserializeOwned;
@@ -23,9 +23,21 @@ pub struct Node {
     key: SecretString,
 }
 
+/// A node has rejected a request, or failed to serve it.
+#[derive(Debug, thiserror::Error)]
+#[error("{message}")]
+pub struct ErrorResponse {
+    pub status: reqwest::StatusCode,
+    /// Such as `no_file`; empty if the response is not a problem.
+    pub code: String,
+    message: String,
+}
+
 /// The fields of a problem that help at a terminal.
 #[derive(Debug, Default, Deserialize)]
 struct Problem {
+    #[serde(default)]
+    code: String,
     #[serde(default)]
     detail: String,
     #[serde(default)]
@@ -92,8 +104,7 @@ impl Node {
 
     /// Gets a successful response whose body is not read yet.
     pub async fn open(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<reqwest::Response> {
-        let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
-        self.send(self.client.get(format!("{}{path}?{query}", self.url))).await
+        self.send(self.request(reqwest::Method::GET, path, query)).await
     }
 
     /// Posts JSON, and reads the JSON of the response.
@@ -129,7 +140,19 @@ impl Node {
         Ok(self.send(request).await?.json::<Acted>().await?.outcome == "done")
     }
 
-    async fn send(&self, request: reqwest::RequestBuilder) -> anyhow::Result<reqwest::Response> {
+    /// A request to a path, for [`Self::send`].
+    pub fn request(
+        &self,
+        method: reqwest::Method,
+        path: &str,
+        query: &[(&str, &str)],
+    ) -> reqwest::RequestBuilder {
+        let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
+        self.client.request(method, format!("{}{path}?{query}", self.url))
+    }
+
+    /// Sends a request with the key. A response with an error status is an [`ErrorResponse`].
+    pub async fn send(&self, request: reqwest::RequestBuilder) -> anyhow::Result<reqwest::Response> {
         let request = request.bearer_auth(self.key.expose_secret());
         let response = request.send().await.with_context(|| format!("no response from {}", self.url))?;
         let status = response.status();
@@ -140,7 +163,7 @@ impl Node {
         let problem: Problem = serde_json::from_str(&text).unwrap_or_default();
         let mut lines = vec![format!("{status}: {}", problem.detail)];
         lines.extend(problem.findings);
-        bail!(lines.join("\n"));
+        Err(ErrorResponse { status, code: problem.code, message: lines.join("\n") }.into())
     }
 }
 

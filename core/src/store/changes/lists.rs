@@ -134,6 +134,11 @@ impl ListWalk {
         Ok(found)
     }
 
+    /// Continues after an entry that [`Self::next`] has returned, instead of after the last one.
+    pub fn resume_after(&mut self, entry: &Listed) {
+        self.from = successor(&[&newest_first(entry.at)[..], &entry.subject.key()].concat());
+    }
+
     /// The stored form.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {

@@ -148,8 +148,11 @@ impl Deriver {
             return Ok(None);
         }
         if matches!(&target.reason, Reason::Changed(change) if change.state == ChangeState::Erased) {
-            let erased = previous.map(|summary| StoredSummary { state: ChangeState::Erased, ..summary });
-            return Ok(erased.map(|summary| Update { id, rows: Vec::new(), summary: Some(summary) }));
+            let erased = match previous {
+                Some(summary) => Some((StoredSummary { state: ChangeState::Erased, ..summary }, Vec::new())),
+                None => crate::transfer::imported(&*self.source.rows(), &id).await?,
+            };
+            return Ok(erased.map(|(summary, rows)| Update { id, rows, summary: Some(summary) }));
         }
         let empty = Bytes::from(IntervalRow::default().encode());
         let Some((summary, mut rows)) = self.derive(target, previous.as_ref()).await? else {

@@ -12,6 +12,7 @@ pub mod guard;
 mod import;
 pub mod integrations;
 pub mod privacy;
+mod records;
 
 use utoipa_axum::router::OpenApiRouter;
 
@@ -44,6 +45,7 @@ pub fn ops_routes() -> Routes {
         .merge(config::ops_routes())
         // One line per resource.
         .merge(privacy::ops_routes())
+        .merge(records::routes())
 }
 
 /// Whether a path belongs to the admin API.

@@ -3,5 +3,6 @@
 pub mod consequences;
 pub mod erasure;
 pub mod init;
+pub mod records;
 pub mod secrets;
 pub mod store;

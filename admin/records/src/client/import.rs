@@ -1,0 +1,256 @@
+//! Sends an archive to a node, to be imported or compared.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use futures_util::StreamExt as _;
+use futures_util::stream::FuturesOrdered;
+use holdfast_core::types::SessionId;
+use holdfast_core::types::file::FileId;
+
+use super::{Node, Observer, TransferError};
+use crate::api::{BATCH_ENTRIES, Batch, EntryResult, Outcome};
+use crate::archive::{Archive, Entries, FileName, Listed, Located};
+use crate::entry::{Kind, Section};
+
+/// The bytes of data after which a batch is sent.
+const BATCH_BYTES: usize = 1 << 20;
+/// Batches in flight.
+const CONCURRENT_BATCHES: usize = 3;
+/// Entries that are named for one cause. Further ones are only counted.
+const NAMED_PER_CAUSE: u64 = 20;
+/// The causes that are remembered for this.
+const CAUSES: usize = 1_000;
+
+/// Why an archive is sent. The node's run decides whether anything is stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    Import,
+    DryRun,
+    /// Whatever an import would add or change is a problem.
+    Compare,
+}
+
+/// The totals of one import or comparison.
+#[derive(Debug)]
+pub struct ImportReport {
+    purpose: Purpose,
+    pub outcomes: BTreeMap<(Kind, Outcome), u64>,
+    /// Files that were uploaded, or that the node lacks.
+    pub files: u64,
+    pub masked: u64,
+    pub past_keep: u64,
+    /// Damaged lines and files.
+    pub damaged: u64,
+    /// These, and all other reasons to report a failure.
+    pub problems: u64,
+    causes: BTreeMap<String, u64>,
+}
+
+/// An entry's result, with the problems of its files.
+struct Done {
+    line: u64,
+    kind: Kind,
+    id: String,
+    result: EntryResult,
+    file_problems: Vec<String>,
+}
+
+struct Import<'a, N> {
+    node: &'a N,
+    archive: &'a Archive,
+    observer: &'a dyn Observer,
+    purpose: Purpose,
+}
+
+/// Sends all files of the archive in order.
+pub async fn import(
+    node: &impl Node,
+    archive: &Archive,
+    purpose: Purpose,
+    observer: &dyn Observer,
+) -> Result<ImportReport, TransferError> {
+    let (outcomes, causes) = (BTreeMap::new(), BTreeMap::new());
+    let mut report = ImportReport {
+        purpose,
+        outcomes,
+        files: 0,
+        masked: 0,
+        past_keep: 0,
+        damaged: 0,
+        problems: 0,
+        causes,
+    };
+    for file in &archive.manifest.files {
+        Import { node, archive, observer, purpose }.file(file, &mut report).await?;
+    }
+    for (cause, count) in report.causes.iter().filter(|(_, count)| **count > NAMED_PER_CAUSE) {
+        observer.problem(&format!("{} more: {cause}", count - NAMED_PER_CAUSE));
+    }
+    Ok(report)
+}
+
+impl<N: Node> Import<'_, N> {
+    async fn file(&self, file: &Listed, report: &mut ImportReport) -> Result<(), TransferError> {
+        let is_ordered = matches!(
+            file.name.section,
+            Section::Holds | Section::Accounts | Section::AgentDays | Section::Erasures
+        );
+        let (mut entries, mut running) = (self.archive.entries(file), FuturesOrdered::new());
+        loop {
+            let (batch, bytes) = self.next_batch(&mut entries, report);
+            let is_last = batch.is_empty();
+            if !is_last {
+                running.push_back(self.send(file.name, batch));
+            }
+            // Nothing more is read while a very large entry is in memory.
+            let is_alone = is_last || is_ordered || bytes > 4 * BATCH_BYTES;
+            while running.len() >= if is_alone { 1 } else { CONCURRENT_BATCHES } {
+                let done = running.next().await.transpose()?.unwrap_or_default();
+                self.observer.advance(&file.name.to_string(), done.len() as u64);
+                done.into_iter().for_each(|done| report.add(file.name, done, self.observer));
+            }
+            if is_last {
+                return Ok(());
+            }
+        }
+    }
+
+    fn next_batch(&self, entries: &mut Entries, report: &mut ImportReport) -> (Vec<Located>, usize) {
+        let (mut batch, mut bytes) = (Vec::new(), 0);
+        while batch.len() < BATCH_ENTRIES && bytes < BATCH_BYTES {
+            match entries.next() {
+                Some(Ok(located)) => {
+                    bytes += located.entry.data.len() + located.entry.id.len();
+                    batch.push(located);
+                }
+                Some(Err(damage)) => {
+                    (report.damaged, report.problems) = (report.damaged + 1, report.problems + 1);
+                    self.observer.problem(&damage.to_string());
+                }
+                None => break,
+            }
+        }
+        (batch, bytes)
+    }
+
+    async fn send(&self, name: FileName, batch: Vec<Located>) -> Result<Vec<Done>, TransferError> {
+        let (lines, entries): (Vec<_>, _) =
+            batch.into_iter().map(|Located { line, entry }| (line, entry)).unzip();
+        let batch = Batch { entries };
+        let results = self.node.import(&batch).await?;
+        if results.len() != lines.len() {
+            return Err(TransferError::Node("the node did not return a result for each entry".to_owned()));
+        }
+        let mut done = Vec::new();
+        for ((line, entry), result) in lines.into_iter().zip(batch.entries).zip(results) {
+            let mut file_problems = Vec::new();
+            for file in &result.missing_files {
+                file_problems.extend(self.send_file(name, &entry.id, file).await?);
+            }
+            done.push(Done { line, kind: entry.kind, id: entry.id, result, file_problems });
+        }
+        Ok(done)
+    }
+
+    /// Returns the problem, if there is one.
+    async fn send_file(
+        &self,
+        name: FileName,
+        session: &str,
+        file: &str,
+    ) -> Result<Option<String>, TransferError> {
+        let Some((session, file)) = SessionId::parse(session).zip(FileId::parse(file)) else {
+            return Ok(Some("the id of the conversation or of a file is invalid".to_owned()));
+        };
+        let path = name.upload(&self.archive.directory, file);
+        let problem = match self.purpose {
+            Purpose::Compare => Some("the node lacks this file".to_owned()),
+            Purpose::Import | Purpose::DryRun if !path.is_file() => {
+                Some("the archive lacks this file".to_owned())
+            }
+            Purpose::Import => self.node.upload((session, file), &path).await?,
+            Purpose::DryRun => None,
+        };
+        Ok(problem.map(|problem| format!("{}: {problem}", path.display())))
+    }
+}
+
+impl ImportReport {
+    /// The number of entries that the node has examined.
+    #[must_use]
+    pub fn entries(&self) -> u64 {
+        self.outcomes.values().sum()
+    }
+
+    fn add(&mut self, file: FileName, done: Done, observer: &dyn Observer) {
+        let Done { line, kind, id, result, file_problems } = done;
+        *self.outcomes.entry((kind, result.outcome)).or_default() += 1;
+        self.files += (result.missing_files.len() - file_problems.len()) as u64;
+        self.masked += u64::from(result.masked);
+        self.past_keep += u64::from(result.past_keep);
+        let cause = match (result.outcome, self.purpose) {
+            (Outcome::Conflict | Outcome::Rejected, _) => Some(result.detail),
+            (Outcome::Added, Purpose::Compare) => Some("the node lacks it".to_owned()),
+            (Outcome::Updated, Purpose::Compare) if result.detail.is_empty() => {
+                Some("the archive's copy is newer".to_owned())
+            }
+            (Outcome::Updated, Purpose::Compare) => Some(result.detail),
+            (Outcome::Added | Outcome::Updated | Outcome::Unchanged | Outcome::Erased, _) => None,
+        };
+        for cause in cause.into_iter().chain(file_problems) {
+            self.problems += 1;
+            if self.causes.len() < CAUSES {
+                self.causes.entry(cause.clone()).or_default();
+            }
+            let count = self.causes.get_mut(&cause).map_or(1, |count| {
+                *count += 1;
+                *count
+            });
+            if count <= NAMED_PER_CAUSE {
+                let id: String = id.escape_debug().take(80).collect();
+                observer.problem(&format!("{file}, line {line}: {} {id}: {cause}", kind.names().0));
+            }
+        }
+    }
+
+    fn label(&self, outcome: Outcome) -> &'static str {
+        let (import, dry_run, compare) = match outcome {
+            Outcome::Added => ("added", "to add", "missing"),
+            Outcome::Updated => ("updated", "to update", "outdated"),
+            Outcome::Unchanged => ("unchanged", "unchanged", "equal"),
+            Outcome::Erased => ("skipped as erased", "to skip as erased", "erased on the node"),
+            Outcome::Conflict => ("in conflict", "in conflict", "different"),
+            Outcome::Rejected => ("rejected", "to reject", "not importable"),
+        };
+        match self.purpose {
+            Purpose::Import => import,
+            Purpose::DryRun => dry_run,
+            Purpose::Compare => compare,
+        }
+    }
+}
+
+impl fmt::Display for ImportReport {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut lines = BTreeMap::<Kind, Vec<String>>::new();
+        for ((kind, outcome), count) in &self.outcomes {
+            lines.entry(*kind).or_default().push(format!("{count} {}", self.label(*outcome)));
+        }
+        for (kind, counts) in lines {
+            writeln!(f, "{}: {}", kind.names().1, counts.join(", "))?;
+        }
+        if self.files > 0 {
+            writeln!(f, "Files: {} {}", self.files, self.label(Outcome::Added))?;
+        }
+        let totals = [
+            ("Conversations in which the node hides more than the archive", self.masked),
+            ("Conversations past their service's `keep`, which retention erases", self.past_keep),
+            ("Damaged lines or files", self.damaged),
+        ];
+        totals
+            .iter()
+            .filter(|(_, count)| *count > 0)
+            .try_for_each(|(what, count)| writeln!(f, "{what}: {count}"))
+    }
+}

@@ -1,0 +1,161 @@
+//! Exports conversations and agents' working days, and what remains of erased ones.
+
+use std::collections::BTreeSet;
+
+use holdfast_core::contact::ChannelAddress;
+use holdfast_core::session::Head;
+use holdfast_core::session::event::EventKind;
+use holdfast_core::shard::api::background::SourceError;
+use holdfast_core::store::addresses::StoredFlags;
+use holdfast_core::store::codec::encode_head;
+use holdfast_core::store::erasure::{Marker, Stub};
+use holdfast_core::store::reading;
+use holdfast_core::types::{AgentId, JournalId, SessionId, Time};
+use holdfast_statistics::transfer;
+
+use super::Found;
+use crate::Conversation;
+use crate::api::ExportPage;
+use crate::archive::Filter;
+use crate::body::{AddressFlags, ErasedBody, JournalBody};
+use crate::entry::{Entry, Kind};
+use crate::server::stored::{self, Stored};
+use crate::server::{Records, RecordsError, entry_id};
+
+/// A page has this many days of each of this many agents. An import takes one agent's days in order, so mixing
+/// agents lets it work on several at once.
+const PAGE_DAYS: u32 = 8;
+const PAGE_AGENTS: usize = 32;
+/// The most addresses of one conversation whose flags are read.
+const ADDRESSES: usize = 16;
+
+impl Records {
+    pub(super) async fn export_conversation(
+        &self,
+        session: SessionId,
+        started: Time,
+        filter: &Filter,
+    ) -> Result<Found, RecordsError> {
+        let id = JournalId::Session(session);
+        let (Some(head), link) = self.router.contacts().stored_head_and_link(session).await? else {
+            return Ok(Found::Nothing);
+        };
+        // A creation that was never acknowledged may have left a list row with another time.
+        if head.started != started || filter.service.as_ref().is_some_and(|service| *service != head.service)
+        {
+            return Ok(Found::Nothing);
+        }
+        let problem =
+            |why: &dyn std::fmt::Display| Ok(Found::Problem(format!("conversation {session}: {why}")));
+        let mut body = match stored::read(&*self.rows, &id).await? {
+            Stored::Nothing => return Ok(Found::Open),
+            Stored::Erased(marker) => return self.export_erased(id, marker, Some(&head)).await,
+            Stored::Unreadable(why) => return problem(&why),
+            Stored::Record(events) => JournalBody { link, ..JournalBody::new(id, events) },
+        };
+        let conversation = match Conversation::decode(&body) {
+            Ok(conversation) => conversation,
+            Err(why) => return problem(&why),
+        };
+        // A held conversation keeps its link to an erased contact, which an import must not create again.
+        if let Some(link) = &body.link
+            && self.router.contacts().profile(link.contact).await?.is_some_and(|profile| profile.erased)
+        {
+            body.link = None;
+        }
+        let files: Vec<_> = conversation.files().map(|(_, file, _)| file).collect();
+        for file in files {
+            if self.has_file(session, file).await? {
+                body.files.push(file.to_string());
+            }
+        }
+        body.flags = self.address_flags(&conversation, &head).await?;
+        Ok(Found::Entry(Entry::new(Kind::Conversation, session, &body), started))
+    }
+
+    /// The flags of the customer's addresses. Their rows have hashed keys, so only a conversation leads to them.
+    async fn address_flags(
+        &self,
+        conversation: &Conversation,
+        head: &Head,
+    ) -> Result<Vec<AddressFlags>, RecordsError> {
+        let Some(channel) = &head.channel else { return Ok(Vec::new()) };
+        let mut center = self.router.center();
+        if !center.channels.contains_key(channel) {
+            center = self.source.center_version(head.config).await?.unwrap_or(center);
+        }
+        let Some(kind) = center.channels.get(channel).map(|known| known.kind()) else {
+            return Ok(Vec::new());
+        };
+        let mut written = BTreeSet::new();
+        for event in &conversation.events {
+            if let EventKind::Created(init) = &event.what {
+                written.extend(
+                    init.channel.iter().flat_map(|origin| origin.aliases.iter().chain([&origin.address])),
+                );
+            }
+            written.extend(event.what.meta().and_then(|meta| meta.address.as_ref()));
+        }
+        let addresses: Vec<_> = written
+            .into_iter()
+            .filter_map(|address| ChannelAddress::new(kind, address))
+            .take(ADDRESSES)
+            .collect();
+        let found = self.address_book().read(channel, &addresses).await?;
+        let flagged = found.into_iter().filter(|rows| rows.flags != StoredFlags::default()).map(|rows| {
+            let flags = StoredFlags { signals: Vec::new(), ..rows.flags };
+            AddressFlags { channel: channel.clone(), address: rows.address.key().to_owned(), flags }
+        });
+        Ok(flagged.collect())
+    }
+
+    async fn export_erased(
+        &self,
+        id: JournalId,
+        marker: Marker,
+        head: Option<&Head>,
+    ) -> Result<Found, RecordsError> {
+        let name = entry_id(&id);
+        let statistics = match transfer::export(&*self.rows, &id).await {
+            Err(SourceError::Unreadable(why)) => {
+                return Ok(Found::Problem(format!("statistics of {name}: {why}")));
+            }
+            statistics => statistics?,
+        };
+        // During an erasure, the head is not a stub yet.
+        let stub = head.map(|head| encode_head(&Stub::of(head).head(head.id)).into());
+        let entry = Entry::new(Kind::Erased, name, &ErasedBody { id, marker, stub, statistics });
+        Ok(Found::Entry(entry, head.map_or(Time(0), |head| head.started)))
+    }
+
+    /// The cursor is the first day and the first agent of the page.
+    pub(super) async fn export_days(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
+        let (first, from) = cursor.unwrap_or("1/").split_once('/').ok_or(RecordsError::Cursor)?;
+        let first: u32 = first.parse().ok().filter(|run| *run > 0).ok_or(RecordsError::Cursor)?;
+        let end = first.checked_add(PAGE_DAYS).ok_or(RecordsError::Cursor)?;
+        let mut agents = self.source.agents().await?.split_off(&AgentId(from.to_owned())).into_iter();
+        let some: Vec<_> = agents.by_ref().take(PAGE_AGENTS).collect();
+        let ids =
+            (first..end).flat_map(|run| some.iter().map(move |agent| JournalId::Agent(agent.clone(), run)));
+        let (mut page, reads) = (ExportPage::default(), ids.map(|id| self.export_day(id)).collect());
+        page.fill(reads, usize::MAX).await?;
+        page.cursor = if page.entries.is_empty() && page.problems.is_empty() {
+            agents.next().map(|agent| format!("1/{}", agent.0))
+        } else {
+            Some(format!("{end}/{from}"))
+        };
+        Ok(page)
+    }
+
+    async fn export_day(&self, id: JournalId) -> Result<Found, RecordsError> {
+        Ok(match stored::read(&*self.rows, &id).await? {
+            Stored::Nothing if reading::heads(&*self.rows, &id).await?.cuts.is_empty() => Found::Nothing,
+            Stored::Nothing => Found::Open,
+            Stored::Erased(marker) => self.export_erased(id, marker, None).await?,
+            Stored::Unreadable(why) => Found::Problem(format!("working day {}: {why}", entry_id(&id))),
+            Stored::Record(events) => {
+                Entry::new(Kind::AgentDay, entry_id(&id), &JournalBody::new(id, events)).into()
+            }
+        })
+    }
+}

@@ -1,0 +1,255 @@
+//! The pages of an export. Each holds a bounded number of entries and bytes.
+
+mod journals;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use bytes::Bytes;
+use futures_util::{StreamExt as _, stream};
+use holdfast_core::codec::Row;
+use holdfast_core::contact::Contact;
+use holdfast_core::shard::password_overrides;
+use holdfast_core::store::changes::{List, ListWalk, Listed, Subject};
+use holdfast_core::store::codec::access::{encode_binding, encode_person};
+use holdfast_core::store::contacts::{keys, rows};
+use holdfast_core::store::rows::{Slice, Table};
+use holdfast_core::types::{AgentId, ContactId, JournalId, Time};
+
+use super::{CONCURRENT_ENTRIES, Records, RecordsError};
+use crate::api::{ExportPage, Exported};
+use crate::archive::Filter;
+use crate::body::{ContactBody, PersonBody};
+use crate::entry::{ENTRY_BYTES, Entry, Kind, Section};
+
+/// The candidates that one page examines.
+const PAGE_ENTRIES: usize = 256;
+/// The bytes of entries after which a page ends.
+const PAGE_BYTES: usize = 4 << 20;
+/// An item's time, and that of an imported conversation, may be up to a day ahead.
+const AHEAD: u64 = 2 * 86_400_000;
+
+/// What a candidate turned out to be.
+enum Found {
+    Entry(Entry, Time),
+    Open,
+    Problem(String),
+    Nothing,
+}
+
+impl From<Entry> for Found {
+    fn from(entry: Entry) -> Self {
+        Self::Entry(entry, Time(0))
+    }
+}
+
+/// The value of a row in the list of all contacts.
+#[derive(Row)]
+struct ListedContact {
+    #[store(1)]
+    changed: Time,
+}
+
+impl ExportPage {
+    fn push(&mut self, found: Found) {
+        match found {
+            Found::Entry(entry, _) if entry.data.len() > ENTRY_BYTES => {
+                self.problems.push(format!(
+                    "{} {}: {}",
+                    entry.kind.names().0,
+                    entry.id,
+                    crate::Invalid::Large
+                ));
+            }
+            Found::Entry(entry, started) => self.entries.push(Exported { entry, started: started.0 }),
+            Found::Open => self.open += 1,
+            Found::Problem(problem) => self.problems.push(problem),
+            Found::Nothing => {}
+        }
+    }
+
+    /// Adds the results in order until they exceed `most` bytes. Returns how many it took.
+    async fn fill(
+        &mut self,
+        reads: Vec<impl Future<Output = Result<Found, RecordsError>>>,
+        most: usize,
+    ) -> Result<usize, RecordsError> {
+        let (mut reads, mut taken, mut bytes) = (stream::iter(reads).buffered(CONCURRENT_ENTRIES), 0, 0);
+        while bytes <= most
+            && let Some(found) = reads.next().await.transpose()?
+        {
+            if let Found::Entry(entry, _) = &found {
+                bytes += entry.data.len();
+            }
+            self.push(found);
+            taken += 1;
+        }
+        Ok(taken)
+    }
+}
+
+impl Records {
+    /// One page of a section. The filter applies only to conversations.
+    pub async fn export(
+        &self,
+        section: Section,
+        filter: &Filter,
+        cursor: Option<&str>,
+    ) -> Result<ExportPage, RecordsError> {
+        match section {
+            Section::Holds => self.export_privacy(Kind::Hold, cursor).await,
+            Section::Accounts => self.export_accounts(cursor).await,
+            Section::Contacts => self.export_contacts(cursor).await,
+            Section::Items => self.export_list(List::Items, &Filter::default(), cursor).await,
+            Section::Conversations => self.export_list(List::Records, filter, cursor).await,
+            Section::AgentDays => self.export_days(cursor).await,
+            Section::Erasures => self.export_privacy(Kind::Erasure, cursor).await,
+            Section::Audit => self.export_audit(cursor).await,
+        }
+    }
+
+    async fn export_list(
+        &self,
+        list: List,
+        filter: &Filter,
+        cursor: Option<&str>,
+    ) -> Result<ExportPage, RecordsError> {
+        let latest = self.now().plus(AHEAD);
+        let mut walk = match cursor {
+            Some(cursor) => {
+                ListWalk::from_bytes(&decode_cursor(cursor)?).map_err(|_| RecordsError::Cursor)?
+            }
+            None => {
+                let newest = filter.to.map_or(latest, |to| Time(to).moved(-1).min(latest));
+                ListWalk::between(list, Time(filter.from.unwrap_or(0)), newest)
+            }
+        };
+        if walk.reached().is_some_and(|reached| reached > latest.plus(AHEAD)) {
+            return Err(RecordsError::Cursor);
+        }
+        let (listed, mut page) = (walk.next(&*self.rows, PAGE_ENTRIES).await?, ExportPage::default());
+        let reads = listed.iter().map(|entry| self.export_listed(entry, filter)).collect();
+        let taken = page.fill(reads, PAGE_BYTES).await?;
+        if taken < listed.len() {
+            walk.resume_after(&listed[taken - 1]);
+        }
+        page.cursor = (!walk.is_finished()).then(|| URL_SAFE_NO_PAD.encode(walk.to_bytes()));
+        Ok(page)
+    }
+
+    async fn export_listed(&self, listed: &Listed, filter: &Filter) -> Result<Found, RecordsError> {
+        Ok(match listed.subject {
+            Subject::Journal(JournalId::Session(session)) => {
+                self.export_conversation(session, listed.at, filter).await?
+            }
+            Subject::Item(id) => {
+                let item = self.router.contacts().item(id).await?.filter(|item| item.at == listed.at);
+                item.map_or(Found::Nothing, |item| Entry::new(Kind::Item, id, &item).into())
+            }
+            Subject::Journal(JournalId::Agent(..)) => Found::Nothing,
+        })
+    }
+
+    /// The cursor is the first id that has not been exported. Its first byte selects the partition of the list.
+    async fn export_contacts(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
+        let first = cursor.map(|cursor| u128::from_str_radix(cursor, 16).map_err(|_| RecordsError::Cursor));
+        let (mut next, mut listed) = (Some(first.transpose()?.unwrap_or(0)), Vec::new());
+        while let Some(from) = next.filter(|_| listed.len() < PAGE_ENTRIES) {
+            let slice = Slice {
+                table: Table::Contacts,
+                partition: keys::list(ContactId(from.to_be_bytes())),
+                from: Bytes::copy_from_slice(&from.to_be_bytes()),
+                to: None,
+                limit: PAGE_ENTRIES,
+                bytes: PAGE_BYTES,
+                reverse: false,
+            };
+            let found = self.rows.read(slice).await?;
+            for row in &found.rows {
+                let ListedContact { changed } = rows::decode(&row.value)?;
+                listed.extend(row.clustering.first_chunk().map(|id| (u128::from_be_bytes(*id), changed)));
+            }
+            let last = listed.last().filter(|_| found.more).map_or(from | (u128::MAX >> 8), |(id, _)| *id);
+            next = last.checked_add(1);
+        }
+        let mut page = ExportPage::default();
+        let reads =
+            listed.iter().map(|(id, changed)| self.export_contact(ContactId(id.to_be_bytes()), *changed));
+        let taken = page.fill(reads.collect(), PAGE_BYTES).await?;
+        page.cursor = listed.get(taken).map(|(id, _)| *id).or(next).map(|next| format!("{next:x}"));
+        Ok(page)
+    }
+
+    async fn export_contact(&self, id: ContactId, changed: Time) -> Result<Found, RecordsError> {
+        let reader = self.router.contacts();
+        let Some(mut profile) = reader.profile(id).await?.filter(|profile| !profile.erased) else {
+            return Ok(Found::Nothing);
+        };
+        let notes = reader.notes(&Contact::single(profile.clone())).await?;
+        profile.requests.clear();
+        Ok(Entry::new(Kind::Contact, id, &ContactBody { profile, changed, notes }).into())
+    }
+
+    /// The cursor is the first agent of the page.
+    async fn export_accounts(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
+        let from = AgentId(cursor.unwrap_or_default().to_owned());
+        let mut agents = self.source.agents().await?.split_off(&from).into_iter();
+        let (mut page, some): (_, Vec<_>) =
+            (ExportPage::default(), agents.by_ref().take(PAGE_ENTRIES).collect());
+        page.fill(some.iter().map(|agent| self.export_person(agent)).collect(), usize::MAX).await?;
+        for password in password_overrides(&*self.rows).await? {
+            if some.contains(&password.agent) {
+                let data = password.to_bytes();
+                page.push(Entry { kind: Kind::Password, id: password.agent.0, data }.into());
+            }
+        }
+        page.cursor = agents.next().map(|agent| agent.0);
+        Ok(page)
+    }
+
+    async fn export_person(&self, agent: &AgentId) -> Result<Found, RecordsError> {
+        let person = self.router.person(agent).map(|person| Bytes::from(encode_person(agent, &person)));
+        let binding = self.router.binding(agent.clone()).await?;
+        if person.is_none() && binding.is_none() {
+            return Ok(Found::Nothing);
+        }
+        let body =
+            PersonBody { agent: agent.clone(), person, binding: encode_binding(binding.as_ref()).into() };
+        Ok(Entry::new(Kind::Person, &agent.0, &body).into())
+    }
+
+    async fn export_privacy(&self, kind: Kind, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
+        let found = self.privacy.export(cursor).await.map_err(|error| match error {
+            holdfast_privacy::PrivacyError::Invalid { field: "cursor", .. } => RecordsError::Cursor,
+            error => error.into(),
+        })?;
+        let mut page = ExportPage { cursor: found.cursor, ..ExportPage::default() };
+        for record in found.records {
+            let id = match (kind, &record.hold, &record.erasure) {
+                (Kind::Hold, Some(hold), _) => hold.id.clone(),
+                (Kind::Erasure, _, Some(erasure)) => erasure.request.id.clone(),
+                // All holds come first.
+                (Kind::Hold, None, _) => return Ok(ExportPage { cursor: None, ..page }),
+                _ => continue,
+            };
+            page.push(Entry { kind, id, data: serde_json::json!(record).to_string().into_bytes() }.into());
+        }
+        Ok(page)
+    }
+
+    async fn export_audit(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
+        let cursor = cursor.map(|cursor| holdfast_audit::Cursor::parse(cursor).ok_or(RecordsError::Cursor));
+        let (all, limit) = (holdfast_audit::Filter::default(), 4 * PAGE_ENTRIES);
+        let found = holdfast_audit::query(&*self.rows, &all, cursor.transpose()?, limit).await?;
+        let mut page =
+            ExportPage { cursor: found.next.map(|next| next.to_string()), ..ExportPage::default() };
+        for entry in found.entries {
+            let id = format!("{}-{:x}", entry.at.0, entry.id);
+            page.push(Entry { kind: Kind::Audit, id, data: entry.to_bytes() }.into());
+        }
+        Ok(page)
+    }
+}
+
+fn decode_cursor(cursor: &str) -> Result<Vec<u8>, RecordsError> {
+    URL_SAFE_NO_PAD.decode(cursor).map_err(|_| RecordsError::Cursor)
+}

@@ -1,0 +1,124 @@
+//! Imports what surrounds the conversations: accounts, passwords, holds, erasure requests and audit entries.
+
+use holdfast_core::shard::api::access::PasswordOverride;
+use holdfast_core::shard::{password_overrides, restore_password_overrides};
+use holdfast_core::store::codec::access::{decode_binding, decode_person};
+use holdfast_privacy::api::PrivacyRecord;
+use holdfast_privacy::{PrivacyError, Restore, Restored};
+
+use super::{Import, Imported, rejected};
+use crate::Invalid;
+use crate::api::{EntryResult, Outcome};
+use crate::body::PersonBody;
+use crate::conversation::{NAME_BYTES, PLAUSIBLE};
+use crate::entry::Entry;
+use crate::server::RecordsError;
+
+/// The most bytes of a password override or an audit entry, and of a person's groups and identity.
+const SMALL_BYTES: usize = 2 << 10;
+const PERSON_BYTES: usize = 32 << 10;
+
+impl Import<'_> {
+    /// Imports the entries at these positions together, because each call reads all stored overrides.
+    pub(super) async fn passwords(
+        &self,
+        entries: &[Entry],
+        positions: &[usize],
+    ) -> Result<Vec<(usize, EntryResult)>, RecordsError> {
+        if positions.is_empty() {
+            return Ok(Vec::new());
+        }
+        let stored = password_overrides(&*self.records.rows).await?;
+        let (mut results, mut new) = (Vec::new(), Vec::new());
+        for &at in positions {
+            let data = &entries[at].data;
+            let Some(password) =
+                PasswordOverride::from_bytes(data).ok().filter(|_| data.len() <= SMALL_BYTES)
+            else {
+                results.push((at, Outcome::Rejected.because("its data cannot be decoded")));
+                continue;
+            };
+            let outcome = match stored.iter().find(|known| known.agent == password.agent) {
+                None => Outcome::Added,
+                Some(known) if known.at < password.at => Outcome::Updated,
+                Some(_) => Outcome::Unchanged,
+            };
+            results.push((at, outcome.into()));
+            new.extend((outcome != Outcome::Unchanged && !self.options.dry_run).then_some(password));
+        }
+        if !new.is_empty() {
+            restore_password_overrides(&*self.records.rows, &new).await?;
+            self.records.router.look_for_center().await;
+        }
+        Ok(results)
+    }
+
+    /// What this store knows of an account stays, because it comes from a sign-in.
+    pub(super) async fn person(&self, body: PersonBody) -> Imported {
+        let (PersonBody { agent, person, binding }, router) = (body, &self.records.router);
+        let bytes = binding.len() + person.as_ref().map_or(0, |person| person.len());
+        if !(1..=NAME_BYTES).contains(&agent.0.len()) || bytes > PERSON_BYTES {
+            return Err(rejected("its name or its data is too long"));
+        }
+        let invalid = |error| rejected(Invalid::Data(error));
+        let binding = decode_binding(&binding).map_err(invalid)?;
+        let person = person.map(|person| decode_person(&person)).transpose().map_err(invalid)?;
+        let person = person.filter(|_| router.person(&agent).is_none());
+        let binding = match (binding, router.binding(agent.clone()).await?) {
+            (Some(new), Some(stored)) if new != stored => {
+                return Ok(Outcome::Conflict.because("the account is bound to another identity here"));
+            }
+            (new, stored) => new.filter(|_| stored.is_none()),
+        };
+        if person.is_none() && binding.is_none() {
+            return Ok(Outcome::Unchanged.into());
+        }
+        if !self.options.dry_run {
+            if binding.is_some() {
+                router.rebind(agent.clone(), None, binding).await?;
+            }
+            if let Some((_, person)) = person {
+                router.put_person(agent, person).await?;
+            }
+        }
+        Ok(Outcome::Added.into())
+    }
+
+    pub(super) async fn privacy_record(&self, data: &[u8]) -> Imported {
+        let record: PrivacyRecord =
+            serde_json::from_slice(data).map_err(|_| rejected("its data cannot be decoded"))?;
+        let restored = if self.options.dry_run {
+            self.records
+                .privacy
+                .contains(&record)
+                .await
+                .map(|found| if found { Restored::Unchanged } else { Restored::Added })
+        } else {
+            self.records.privacy.restore(&record, Restore::Move).await
+        };
+        match restored {
+            Ok(Restored::Added) => Ok(Outcome::Added.into()),
+            Ok(Restored::Unchanged) => Ok(Outcome::Unchanged.into()),
+            Ok(Restored::Repeated) => Ok(Outcome::Updated.into()),
+            Err(error @ PrivacyError::Unavailable(_)) => Err(error.into()),
+            // Open requests finish soon.
+            Err(error @ PrivacyError::TooMany { .. }) if record.erasure.is_some() => Err(error.into()),
+            Err(error) => Err(rejected(error)),
+        }
+    }
+
+    pub(super) async fn audit_entry(&self, data: &[u8]) -> Imported {
+        let entry =
+            holdfast_audit::Entry::from_bytes(data).map_err(|error| rejected(Invalid::Data(error)))?;
+        if data.len() > SMALL_BYTES || !PLAUSIBLE.contains(&entry.at) {
+            return Err(rejected("its size or its time is out of range"));
+        }
+        let rows = &*self.records.rows;
+        let is_stored = holdfast_audit::contains(rows, &entry).await?;
+        // An interrupted import may have stored the entry without its copies.
+        if !self.options.dry_run {
+            holdfast_audit::restore(rows, &[entry]).await?;
+        }
+        Ok(if is_stored { Outcome::Unchanged } else { Outcome::Added }.into())
+    }
+}

@@ -1,0 +1,250 @@
+//! Imports a conversation: its record, then its link and the flags of its addresses.
+
+use bytes::Bytes;
+use holdfast_core::center::messaging::ChannelKind;
+use holdfast_core::contact::ChannelAddress;
+use holdfast_core::contact::import::{ContactImport, ContactImported};
+use holdfast_core::session::event::{Actor, EventKind, MessageRedacted, SessionInit};
+use holdfast_core::session::input::{Act, ActRequest};
+use holdfast_core::shard::api::Principal;
+use holdfast_core::shard::api::background::erasure::Holds as _;
+use holdfast_core::shard::api::background::import::RecordImport;
+use holdfast_core::store::addresses::StoredFlags;
+use holdfast_core::store::reading;
+use holdfast_core::types::file::FileId;
+use holdfast_core::types::{Audience, MessageId, SessionId};
+
+use super::{Failure, IN_USE, Import, Imported, difference, rejected};
+use crate::api::{EntryResult, Outcome};
+use crate::body::{AddressFlags, JournalBody, StoredEvent};
+use crate::conversation::{NAME_BYTES, encode};
+use crate::server::stored::{self, Stored};
+use crate::{Conversation, Invalid};
+
+/// Milliseconds by which an event may be ahead of this node's clock.
+const AHEAD: u64 = 86_400_000;
+/// The most addresses of one conversation.
+const ADDRESSES: usize = 64;
+/// The most files of one conversation.
+const FILES: usize = 10_000;
+
+impl Import<'_> {
+    pub(super) async fn conversation(&self, body: JournalBody) -> Imported {
+        let mut conversation = Conversation::decode(&body).map_err(rejected)?;
+        // An opt-out must be honored whatever becomes of the conversation.
+        let has_new_flags = self.address_flags(&body.flags).await?;
+        let mut result = match stored::read(&*self.records.rows, &body.id).await? {
+            Stored::Nothing => self.add_conversation(&body, &mut conversation).await?,
+            Stored::Erased(_) => Outcome::Erased.into(),
+            Stored::Unreadable(why) => {
+                Outcome::Conflict.because(format!("this store's copy is unreadable: {why}"))
+            }
+            Stored::Record(events) => self.reconcile(&body, &mut conversation, events).await?,
+        };
+        if !matches!(result.outcome, Outcome::Added | Outcome::Updated | Outcome::Unchanged) {
+            return Ok(result);
+        }
+        let has_new_link = self.link(conversation.id, &body).await?;
+        if result.outcome == Outcome::Unchanged && (has_new_link || has_new_flags) {
+            result.outcome = Outcome::Updated;
+            result.detail = "its contact link or an opt-out differs".to_owned();
+        }
+        let init = creation(&conversation).map_err(rejected)?;
+        self.announce(body.id.clone(), body.events.len(), &init.unit).await?;
+        let keep = self.center.services.get(&init.service).and_then(|service| service.keep);
+        let ended = conversation.events.iter().find(|event| matches!(event.what, EventKind::Closed { .. }));
+        let ended = ended.or(conversation.events.last()).map(|event| event.at);
+        result.past_keep =
+            keep.zip(ended).is_some_and(|(keep, ended)| ended.plus(keep) <= self.records.now());
+        result.missing_files = self.missing_files(&conversation, &body.files).await?;
+        if let Some(started) = conversation.events.first().map(|created| created.at) {
+            let mut followups = self.followups();
+            let oldest = followups.oldest.entry(init.service.clone()).or_insert(started);
+            *oldest = started.min(*oldest);
+        }
+        Ok(result)
+    }
+
+    /// The archive's files that this store lacks. One that has expired is wanted only under a legal hold.
+    async fn missing_files(
+        &self,
+        conversation: &Conversation,
+        archived: &[String],
+    ) -> Result<Vec<String>, Failure> {
+        let (records, session, mut missing) = (self.records, conversation.id, Vec::new());
+        for id in archived.iter().take(FILES) {
+            let Some(file) = FileId::parse(id) else { continue };
+            let Some(named) = records.named_file(conversation, file) else { continue };
+            let is_current = named.expires.is_none_or(|expires| expires > records.now());
+            if !records.has_file(session, file).await?
+                && (is_current || records.privacy.is_held(session).await?)
+            {
+                missing.push(id.clone());
+            }
+        }
+        Ok(missing)
+    }
+
+    async fn add_conversation(&self, body: &JournalBody, conversation: &mut Conversation) -> Imported {
+        let (events, masked) = self.adapt(body, conversation)?;
+        let (session, state) = conversation.replay().map_err(rejected)?;
+        if session.last_at() > self.records.now().plus(AHEAD) {
+            return Err(rejected("its time is more than a day in the future"));
+        }
+        let mut head = session.head();
+        // A failed delivery belongs to the other store's channels and webhooks.
+        head.undelivered.clear();
+        if self.options.dry_run {
+            if !reading::heads(&*self.records.rows, &body.id).await?.cuts.is_empty() {
+                return Ok(Outcome::Conflict.because(IN_USE));
+            }
+        } else {
+            let requests = RecordImport::all(&body.id, events, state.into(), Some(&head));
+            if let Some(result) = self.store_record(requests).await? {
+                return Ok(result);
+            }
+        }
+        Ok(EntryResult { masked, ..Outcome::Added.into() })
+    }
+
+    /// Fits the events to this store's configuration. Returns their stored forms, and whether any were masked.
+    fn adapt(
+        &self,
+        body: &JournalBody,
+        conversation: &mut Conversation,
+    ) -> Result<(Vec<Bytes>, bool), Failure> {
+        let Some(EventKind::Created(init)) = conversation.events.first_mut().map(|event| &mut event.what)
+        else {
+            return Err(rejected(Invalid::Beginning));
+        };
+        let unknown = |what: &str, name: &str| {
+            let name: String = name.chars().take(64).collect();
+            rejected(format!("the {what} {name:?} is not configured; add it and repeat the import"))
+        };
+        let service =
+            self.center.services.get(&init.service).ok_or_else(|| unknown("service", &init.service))?;
+        if init.unit.is_empty() {
+            init.unit.clone_from(&service.unit);
+        }
+        if !self.center.units.contains_key(&init.unit) {
+            return Err(unknown("unit", &init.unit));
+        }
+        // The version that the event names is one of the other store.
+        init.config = self.center.version;
+        let masks = self.masks.get(&init.service).filter(|_| self.options.mask);
+        let masks = masks.map(|masks| masks.get_or_init(|| self.center.masks_of(service)));
+        let (mut events, mut is_masked) = (Vec::new(), false);
+        for (event, original) in conversation.events.iter_mut().zip(&body.events) {
+            let before = event.masked;
+            if let Some(masks) = masks {
+                event.mask(masks);
+            }
+            is_masked |= event.masked != before;
+            let is_changed = event.masked != before || events.is_empty();
+            events.push(if is_changed {
+                encode(event).map_err(rejected)?.bytes
+            } else {
+                original.bytes.clone()
+            });
+        }
+        Ok((events, is_masked))
+    }
+
+    /// Compares with the stored record, which then replaces `conversation`. Only a redaction is carried over.
+    async fn reconcile(
+        &self,
+        body: &JournalBody,
+        conversation: &mut Conversation,
+        stored: Vec<StoredEvent>,
+    ) -> Imported {
+        let Ok(stored) = Conversation::decode(&JournalBody::new(body.id.clone(), stored)) else {
+            return Ok(Outcome::Conflict.because("this store's copy is unreadable"));
+        };
+        let Ok(difference) = difference::between(&conversation.events, &stored.events) else {
+            return Ok(
+                Outcome::Conflict.because("this store has a conversation with its id and other events")
+            );
+        };
+        *conversation = stored;
+        if difference.redactions.is_empty() {
+            return Ok(EntryResult { masked: difference.is_masked, ..Outcome::Unchanged.into() });
+        }
+        if self.records.privacy.is_held(conversation.id).await? {
+            return Ok(
+                Outcome::Conflict.because("it was redacted, but a legal hold protects this store's copy")
+            );
+        }
+        if !self.options.dry_run {
+            for redaction in difference.redactions {
+                self.redact(conversation.id, redaction).await?;
+            }
+        }
+        Ok(Outcome::Updated.because("the archive's copy is redacted"))
+    }
+
+    async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), Failure> {
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let id = MessageId(format!("import-{}", redaction.seq));
+        let act = Act::Redact { redaction, audience: Audience::Nobody };
+        self.records.router.ask(who, session, ActRequest { by: Actor::System, id, after: None, act }).await?;
+        Ok(())
+    }
+
+    /// Links the conversation, and returns whether that changes anything. If this store lacks the contact of
+    /// the archive's link, as after a filtered export, the conversation is identified by its attributes.
+    async fn link(&self, session: SessionId, body: &JournalBody) -> Result<bool, Failure> {
+        if self.options.dry_run {
+            let (Some(link), reader) = (&body.link, self.records.router.contacts()) else { return Ok(false) };
+            let is_outdated = reader.link(session).await?.is_none_or(|stored| link.replaces(&stored));
+            return Ok(is_outdated && reader.profile(link.contact).await?.is_some_and(|known| !known.erased));
+        }
+        let mut outcome = match &body.link {
+            Some(link) => self.ask_directory(ContactImport::Link { session, link: link.clone() }).await?,
+            None if body.identify => ContactImported::NoContact,
+            None => return Ok(false),
+        };
+        if outcome == ContactImported::NoContact {
+            outcome = self.ask_directory(ContactImport::Identify(session)).await?;
+        }
+        Ok(matches!(outcome, ContactImported::Added | ContactImported::Updated))
+    }
+
+    /// Stores later opt-outs, opt-ins and blocks, and returns whether there were any.
+    async fn address_flags(&self, all: &[AddressFlags]) -> Result<bool, Failure> {
+        let (book, mut is_changed) = (self.records.address_book(), false);
+        for AddressFlags { channel, address, flags } in all.iter().take(ADDRESSES) {
+            // The address is normalized already, and this kind of channel takes one as it is.
+            let address = ChannelAddress::new(ChannelKind::Telegram, address);
+            let address =
+                address.filter(|_| flags.block.as_ref().is_none_or(|block| block.by.len() <= NAME_BYTES));
+            let address = address.ok_or_else(|| rejected("the flags of one of its addresses are invalid"))?;
+            for mut rows in book.read(channel, &[address]).await? {
+                let mut merged = rows.flags.clone();
+                merge_flags(&mut merged, flags);
+                is_changed |= merged != rows.flags;
+                if !self.options.dry_run {
+                    book.change_flags(&mut rows, |stored| merge_flags(stored, flags)).await?;
+                }
+            }
+        }
+        Ok(is_changed)
+    }
+}
+
+/// The later consent and the longer block win.
+fn merge_flags(stored: &mut StoredFlags, imported: &StoredFlags) {
+    if imported.consent_at > stored.consent_at {
+        (stored.opted_out, stored.consent_at) = (imported.opted_out, imported.consent_at);
+    }
+    let until = |flags: &StoredFlags| flags.block.as_ref().map(|block| block.until);
+    if until(imported) > until(stored) {
+        stored.block.clone_from(&imported.block);
+    }
+}
+
+fn creation(conversation: &Conversation) -> Result<&SessionInit, Invalid> {
+    match conversation.events.first().map(|event| &event.what) {
+        Some(EventKind::Created(init)) => Ok(init),
+        _ => Err(Invalid::Beginning),
+    }
+}

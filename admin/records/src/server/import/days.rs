@@ -1,0 +1,75 @@
+//! Imports an agent's working day. Days are found by their numbers, so they must have no gaps and be in the order
+//! of their times.
+
+use holdfast_core::agent::AgentDay;
+use holdfast_core::agent::event::AgentEvent;
+use holdfast_core::shard::api::background::import::RecordImport;
+use holdfast_core::store::codec::{decode_agent_event, encode_agent};
+use holdfast_core::types::{AgentId, JournalId, Seq, Time};
+
+use super::{Failure, Import, Imported, rejected};
+use crate::Invalid;
+use crate::api::Outcome;
+use crate::body::JournalBody;
+use crate::conversation::replay_day;
+use crate::server::stored::{self, Stored};
+
+const WORKED_HERE: &str = "the agent has already worked on this store, so earlier days cannot be added";
+
+impl Import<'_> {
+    pub(super) async fn day(&self, body: JournalBody) -> Imported {
+        let JournalId::Agent(agent, run) = &body.id else { return Err(rejected(Invalid::Kind)) };
+        let day = replay_day(agent, *run, &body.events).map_err(rejected)?;
+        let outcome = match stored::read(&*self.records.rows, &body.id).await? {
+            Stored::Erased(_) => return Ok(Outcome::Erased.into()),
+            Stored::Record(events) if events == body.events => Outcome::Unchanged,
+            Stored::Record(_) | Stored::Unreadable(_) => return Ok(Outcome::Conflict.because(WORKED_HERE)),
+            Stored::Nothing => {
+                if !self.may_follow(agent, *run, day.saved().opened_at).await? {
+                    return Ok(Outcome::Conflict.because(WORKED_HERE));
+                }
+                let events = body.events.iter().map(|event| event.bytes.clone()).collect();
+                let requests = RecordImport::all(&body.id, events, final_state(&day).into(), None);
+                if !self.options.dry_run && self.store_record(requests).await?.is_some() {
+                    return Ok(Outcome::Conflict.because(WORKED_HERE));
+                }
+                Outcome::Added
+            }
+        };
+        self.announce(body.id.clone(), body.events.len(), "").await?;
+        Ok(outcome.into())
+    }
+
+    /// Whether a day that began at `opened` can be the agent's next one.
+    pub(super) async fn may_follow(&self, agent: &AgentId, run: u32, opened: Time) -> Result<bool, Failure> {
+        // Exports and retention find an agent's days only through the configuration's versions.
+        let is_known = self.center.agents.contains_key(agent)
+            || self.records.source.agents().await?.contains(agent)
+            || self.options.dry_run && !self.center.sign_in.is_empty();
+        if !is_known {
+            let name: String = agent.0.chars().take(64).collect();
+            return Err(rejected(format!(
+                "the agent {name:?} was never configured here; add the agent, if only for one version, and \
+                 repeat the import"
+            )));
+        }
+        let Some(previous) = run.checked_sub(1).filter(|previous| *previous > 0) else { return Ok(run == 1) };
+        match stored::read(&*self.records.rows, &JournalId::Agent(agent.clone(), previous)).await? {
+            Stored::Nothing if !self.options.dry_run => Err(rejected("the agent's previous day is missing")),
+            Stored::Nothing | Stored::Erased(_) | Stored::Unreadable(_) => Ok(true),
+            Stored::Record(events) => {
+                let first = events.first().and_then(|event| decode_agent_event(Seq(1), &event.bytes).ok());
+                Ok(first.is_none_or(|AgentEvent { at, .. }| at <= opened))
+            }
+        }
+    }
+}
+
+/// Nothing carries over to the agent's next day, because open conversations do not move.
+fn final_state(day: &AgentDay) -> Vec<u8> {
+    let (mut saved, mut state) = (day.save(), Vec::new());
+    saved.ended = Some(Default::default());
+    saved.work.clear();
+    encode_agent(&AgentDay::open(saved), &mut state);
+    state
+}

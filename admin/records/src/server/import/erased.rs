@@ -1,0 +1,101 @@
+//! Imports the marker of an erased journal, which erases this store's copy unless a legal hold protects it.
+
+use std::time::Duration;
+
+use holdfast_core::session::{Head, Refusal};
+use holdfast_core::shard::api::RequestError;
+use holdfast_core::shard::api::background::erasure::Holds as _;
+use holdfast_core::store::codec::decode_head;
+use holdfast_core::store::rows::Batch;
+use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_statistics::transfer;
+
+use super::{Failure, IN_USE, Import, Imported, rejected};
+use crate::Invalid;
+use crate::api::Outcome;
+use crate::body::ErasedBody;
+use crate::conversation::{NAME_BYTES, PLAUSIBLE};
+use crate::server::RecordsError;
+use crate::server::stored::{self, Stored};
+
+/// A batch waits a minute for its erasures. Then it fails, and the client's retry waits again.
+const ERASURE_POLLS: u32 = 600;
+const POLL_EVERY: Duration = Duration::from_millis(100);
+
+const HELD: &str = "it was erased, but a legal hold protects this store's copy";
+
+impl Import<'_> {
+    pub(super) async fn erased(&self, body: ErasedBody) -> Imported {
+        let (stub, eraser) = (stub(&body)?, self.records.router.eraser());
+        let ErasedBody { id, marker, statistics, .. } = body;
+        let statistics = statistics.map(|value| transfer::import(&id, value, &PLAUSIBLE)).transpose();
+        let statistics =
+            statistics.map_err(|error| rejected(format!("its statistics are invalid: {error}")))?;
+        let has_copy = match (stored::read(&*self.records.rows, &id).await?, &id) {
+            (Stored::Erased(_), _) if eraser.remnants(id.clone()).await?.is_empty() => {
+                return Ok(Outcome::Unchanged.into());
+            }
+            (Stored::Erased(_), _) => false,
+            (Stored::Record(_) | Stored::Unreadable(_), _) => true,
+            (Stored::Nothing, JournalId::Session(session)) => {
+                self.records.router.contacts().head(*session).await?.is_some()
+            }
+            (Stored::Nothing, JournalId::Agent(agent, run)) => {
+                self.may_follow(agent, *run, Time(u64::MAX)).await?;
+                false
+            }
+        };
+        let done = if has_copy {
+            Outcome::Updated.because("the archive's copy is erased")
+        } else {
+            Outcome::Added.into()
+        };
+        if let Some(row) = statistics.filter(|_| !self.options.dry_run) {
+            self.records.rows.write(Batch { mutations: vec![row] }).await?;
+        }
+        if let (&JournalId::Session(session), true) = (&id, has_copy) {
+            let is_held = self.records.privacy.is_held(session).await?;
+            self.followups().erased.push(session);
+            return Ok(if is_held { Outcome::Conflict.because(HELD) } else { done });
+        }
+        if self.options.dry_run {
+            return Ok(done);
+        }
+        match eraser.import_marker(id, marker, stub).await {
+            Ok(_) => Ok(done),
+            Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(Outcome::Conflict.because(IN_USE)),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Erases this store's copies by a request, which orders that against legal holds, and waits for those that
+    /// are not held.
+    pub(super) async fn erase_copies(&self, sessions: Vec<SessionId>) -> Result<(), RecordsError> {
+        let (records, mut polls) = (self.records, 0..ERASURE_POLLS);
+        if !sessions.is_empty() {
+            records.privacy.erase_imported(sessions.clone()).await?;
+        }
+        for session in sessions {
+            while records.router.contacts().head(session).await?.is_some()
+                && !records.privacy.is_held(session).await?
+            {
+                polls
+                    .next()
+                    .ok_or_else(|| RecordsError::Unavailable("an erasure has not finished".to_owned()))?;
+                records.source.runtime().sleep(POLL_EVERY).await;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn stub(body: &ErasedBody) -> Result<Option<Head>, Failure> {
+    let head = match (&body.id, &body.stub) {
+        (JournalId::Session(session), Some(stub)) => decode_head(*session, stub).map_err(rejected)?,
+        (JournalId::Agent(_, 1..), None) => return Ok(None),
+        _ => return Err(rejected(Invalid::Kind)),
+    };
+    let longest = head.service.len().max(head.unit.len()).max(head.channel.as_ref().map_or(0, String::len));
+    let is_valid = PLAUSIBLE.contains(&head.started) && longest <= NAME_BYTES;
+    if is_valid { Ok(Some(head)) } else { Err(rejected("its time or one of its names is out of range")) }
+}

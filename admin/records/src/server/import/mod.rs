@@ -1,0 +1,209 @@
+//! Imports or compares a batch of entries. Every step is idempotent, and a repeated import completes an
+//! interrupted one. The data comes from a file, so nothing is stored before it has been decoded and checked.
+
+mod accounts;
+mod contacts;
+mod conversations;
+mod days;
+mod difference;
+mod erased;
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::time::Duration;
+
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_core::center::Center;
+use holdfast_core::masking::Masks;
+use holdfast_core::shard::api::background::import::{RecordImport, RecordImported};
+use holdfast_core::shard::api::request::Request;
+use holdfast_core::store::changes::{self, Change, ChangeState, Subject};
+use holdfast_core::store::rows::Refused;
+use holdfast_core::types::{JournalId, Seq, SessionId, Time};
+
+use super::{CONCURRENT_ENTRIES, Records, RecordsError};
+use crate::Invalid;
+use crate::api::{EntryResult, Outcome};
+use crate::entry::{ENTRY_BYTES, Entry, Kind};
+
+/// The pauses, in milliseconds, before an entry is tried again. After the last one the batch fails.
+const PAUSES: [u64; 5] = [10, 50, 200, 500, 1_000];
+
+/// How a batch is imported.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Options {
+    /// Only reports what an import would do.
+    pub dry_run: bool,
+    /// Applies the masking rules of each conversation's service.
+    pub mask: bool,
+}
+
+/// Why an entry was not imported.
+enum Failure {
+    /// The cause is in the entry or the configuration.
+    Rejected(String),
+    Request(RecordsError),
+}
+
+impl<E: Into<RecordsError>> From<E> for Failure {
+    fn from(error: E) -> Self {
+        Self::Request(error.into())
+    }
+}
+
+fn rejected(why: impl ToString) -> Failure {
+    Failure::Rejected(why.to_string())
+}
+
+type Imported = Result<EntryResult, Failure>;
+
+/// The import of one batch.
+struct Import<'a> {
+    records: &'a Records,
+    options: Options,
+    center: Arc<Center>,
+    /// By service.
+    masks: BTreeMap<String, OnceLock<Masks>>,
+    followups: Mutex<Followups>,
+}
+
+/// What is done once for the whole batch.
+#[derive(Default)]
+struct Followups {
+    /// The start of each service's oldest conversation, from which retention must read again.
+    oldest: BTreeMap<String, Time>,
+    /// Conversations that this store has and the other one has erased.
+    erased: Vec<SessionId>,
+}
+
+impl Records {
+    /// Returns one result for each entry.
+    pub async fn import(
+        &self,
+        entries: &[Entry],
+        options: Options,
+    ) -> Result<Vec<EntryResult>, RecordsError> {
+        if !options.dry_run && self.rows.admits() == Some(Refused::Full) {
+            return Err(RecordsError::Full);
+        }
+        let center = self.router.center();
+        let masks = center.services.keys().map(|name| (name.clone(), OnceLock::new())).collect();
+        let import = Import { records: self, options, center, masks, followups: Mutex::default() };
+        let mut sequences = BTreeMap::<&str, Vec<usize>>::new();
+        for (at, entry) in entries.iter().enumerate() {
+            sequences.entry(sequence(entry)).or_default().push(at);
+        }
+        let work: Vec<_> = sequences.values().map(|sequence| import.in_order(entries, sequence)).collect();
+        let done = stream::iter(work).buffer_unordered(CONCURRENT_ENTRIES).try_concat().await;
+        if !options.dry_run {
+            import.follow_up().await?;
+        }
+        let results: BTreeMap<usize, EntryResult> = done?.into_iter().collect();
+        Ok(results.into_values().collect())
+    }
+}
+
+/// Entries with the same sequence are imported in turn: the days of one agent, and those that would compete for
+/// one compare-and-set.
+fn sequence(entry: &Entry) -> &str {
+    match entry.kind {
+        Kind::Hold | Kind::Erasure | Kind::Person | Kind::Password => "",
+        Kind::AgentDay | Kind::Erased => entry.id.rsplit_once('/').map_or(&entry.id, |(agent, _)| agent),
+        Kind::Contact | Kind::Item | Kind::Conversation | Kind::Audit => &entry.id,
+    }
+}
+
+impl Import<'_> {
+    fn followups(&self) -> MutexGuard<'_, Followups> {
+        self.followups.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    async fn follow_up(&self) -> Result<(), RecordsError> {
+        let Followups { oldest, erased } = std::mem::take(&mut *self.followups());
+        for (service, oldest) in oldest {
+            self.records.privacy.note_import(&service, oldest).await?;
+        }
+        self.erase_copies(erased).await
+    }
+
+    async fn in_order(
+        &self,
+        entries: &[Entry],
+        sequence: &[usize],
+    ) -> Result<Vec<(usize, EntryResult)>, RecordsError> {
+        let (passwords, others): (Vec<_>, Vec<_>) =
+            sequence.iter().copied().partition(|at| entries[*at].kind == Kind::Password);
+        let mut results = self.passwords(entries, &passwords).await?;
+        for at in others {
+            results.push((at, self.with_retries(&entries[at]).await?));
+        }
+        Ok(results)
+    }
+
+    async fn with_retries(&self, entry: &Entry) -> Result<EntryResult, RecordsError> {
+        let mut pauses = PAUSES.into_iter();
+        loop {
+            let pause = match (self.entry(entry).await, pauses.next()) {
+                (Ok(result), _) => return Ok(result),
+                (Err(Failure::Rejected(why)), _) => return Ok(Outcome::Rejected.because(why)),
+                (Err(Failure::Request(RecordsError::Unavailable(_))), Some(pause)) => pause,
+                (Err(Failure::Request(error)), _) => return Err(error),
+            };
+            self.records.source.runtime().sleep(Duration::from_millis(pause)).await;
+        }
+    }
+
+    async fn entry(&self, entry: &Entry) -> Imported {
+        if entry.data.len() > ENTRY_BYTES {
+            return Err(rejected(Invalid::Large));
+        }
+        // Boxed, so that each entry in flight takes only the memory of its own kind.
+        match entry.kind {
+            Kind::Conversation => Box::pin(self.conversation(body(entry)?)).await,
+            Kind::AgentDay => Box::pin(self.day(body(entry)?)).await,
+            Kind::Erased => Box::pin(self.erased(body(entry)?)).await,
+            Kind::Contact => Box::pin(self.contact(body(entry)?)).await,
+            Kind::Item => Box::pin(self.item(body(entry)?)).await,
+            Kind::Person => Box::pin(self.person(body(entry)?)).await,
+            Kind::Hold | Kind::Erasure => Box::pin(self.privacy_record(&entry.data)).await,
+            Kind::Audit => Box::pin(self.audit_entry(&entry.data)).await,
+            Kind::Password => Err(rejected(Invalid::Kind)),
+        }
+    }
+
+    /// Has the owner store a record. Returns the result if it did not.
+    async fn store_record(&self, requests: Vec<RecordImport>) -> Result<Option<EntryResult>, Failure> {
+        for request in requests {
+            match self.records.router.send(Request::Import(Box::new(request))).await?.into_imported()? {
+                RecordImported::Stored => {}
+                RecordImported::Erased => return Ok(Some(Outcome::Erased.into())),
+                RecordImported::Open => return Ok(Some(Outcome::Conflict.because(IN_USE))),
+                // The next attempt compares the two.
+                RecordImported::Exists => {
+                    return Err(
+                        RecordsError::Unavailable("the record was stored concurrently".to_owned()).into()
+                    );
+                }
+            }
+        }
+        Ok(None)
+    }
+
+    /// Tells statistics and search about a record. An interrupted import may not have, so every import does.
+    async fn announce(&self, id: JournalId, events: usize, unit: &str) -> Result<(), Failure> {
+        let (subject, seq) = (Subject::Journal(id), Seq(events as u64));
+        let change =
+            Change { at: Time(0), subject, seq, state: ChangeState::Archived, unit: unit.to_owned() };
+        let (rows, runtime) = (&*self.records.rows, self.records.source.runtime());
+        if self.options.dry_run || changes::try_announce(rows, &*runtime, change).await {
+            return Ok(());
+        }
+        Err(RecordsError::Unavailable("a change row was not stored".to_owned()).into())
+    }
+}
+
+const IN_USE: &str = "this store has an open conversation with its id, or the agent is at work";
+
+fn body<T: holdfast_core::codec::Row<holdfast_core::codec::Store>>(entry: &Entry) -> Result<T, Failure> {
+    entry.body().map_err(|error| rejected(Invalid::from(error)))
+}

@@ -1,0 +1,152 @@
+//! A node's side of export and import. Any node serves it, and keeps no state between requests.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `runs` | Ties each request to a run that the audit log has recorded |
+//! | `stored` | Reads a record in its stored form |
+//! | `export` | The pages of each section |
+//! | `import` | Decides and stores each kind of entry |
+
+mod export;
+mod import;
+mod runs;
+mod stored;
+
+use std::sync::Arc;
+
+use holdfast_core::session::event::EventKind;
+use holdfast_core::shard::api::background::{JournalSource, SourceError};
+use holdfast_core::shard::api::{RequestError, StaffRouter, Wait};
+use holdfast_core::store::addresses::{AddressBook, AddressError};
+use holdfast_core::store::contacts::Hasher;
+use holdfast_core::store::rows::{ReadError, Refused, Rows, WriteError};
+use holdfast_core::types::file::FileId;
+use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_privacy::{Privacy, PrivacyError};
+pub use import::Options;
+
+use self::stored::Stored;
+use crate::Conversation;
+use crate::body::JournalBody;
+
+/// The entries of one request that are read or imported at once.
+const CONCURRENT_ENTRIES: usize = 32;
+
+/// A node's file store.
+pub trait FileStore: Send + Sync {
+    /// Whether it has the copy with this key.
+    fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>>;
+}
+
+/// Why a request failed. An import may have stored some of its entries.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RecordsError {
+    /// A retry may succeed.
+    #[error("temporarily unavailable: {0}")]
+    Unavailable(String),
+    #[error("the store is full")]
+    Full,
+    #[error("the cursor is invalid")]
+    Cursor,
+    #[error("earlier conversations are still being linked to contacts")]
+    BackfillRunning,
+}
+
+/// An uploaded file that a record names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NamedFile {
+    pub bytes: u64,
+    /// When it is to be deleted, or was removed from the conversation.
+    pub expires: Option<Time>,
+}
+
+/// Exports and imports through one node. It is cheap to create.
+pub struct Records {
+    router: Arc<dyn StaffRouter>,
+    source: Arc<dyn JournalSource>,
+    rows: Arc<dyn Rows>,
+    hasher: Hasher,
+    privacy: Privacy,
+    files: Option<Box<dyn FileStore>>,
+}
+
+impl Records {
+    /// The caller checks the role and the storage level.
+    #[must_use]
+    pub fn new(router: Arc<dyn StaffRouter>, files: Option<Box<dyn FileStore>>) -> Self {
+        let (source, secret) = (router.journals(), router.secret());
+        let privacy = Privacy::new(source.clone(), &secret);
+        Self { rows: source.rows(), hasher: Hasher::new(&secret), router, source, privacy, files }
+    }
+
+    /// The file, if this conversation's record names it.
+    pub async fn file(&self, session: SessionId, id: FileId) -> Result<Option<NamedFile>, RecordsError> {
+        let journal = JournalId::Session(session);
+        let Stored::Record(events) = stored::read(&*self.rows, &journal).await? else { return Ok(None) };
+        let conversation = Conversation::decode(&JournalBody::new(journal, events));
+        Ok(conversation.ok().and_then(|conversation| self.named_file(&conversation, id)))
+    }
+
+    fn named_file(&self, conversation: &Conversation, id: FileId) -> Option<NamedFile> {
+        let (shared, _, bytes) = conversation.files().find(|(_, named, _)| *named == id)?;
+        let center = self.router.center();
+        let keep = |service: &str| center.services.get(service)?.files.as_ref()?.keep;
+        let expiries = conversation.events.iter().filter_map(|event| match &event.what {
+            EventKind::Created(init) => Some(shared.at.plus(keep(&init.service)?)),
+            EventKind::FileGone { file, .. } if *file == shared.seq => Some(event.at),
+            _ => None,
+        });
+        Some(NamedFile { bytes, expires: expiries.min() })
+    }
+
+    fn now(&self) -> Time {
+        self.source.runtime().now()
+    }
+
+    fn address_book(&self) -> AddressBook {
+        AddressBook::new(self.rows.clone(), self.hasher.clone())
+    }
+
+    async fn has_file(&self, session: SessionId, file: FileId) -> Result<bool, RecordsError> {
+        match &self.files {
+            Some(files) => files.has(session, file.key).await,
+            None => Ok(false),
+        }
+    }
+}
+
+/// The id of a journal's entry. The days of one agent share the part before the slash.
+fn entry_id(id: &JournalId) -> String {
+    match id {
+        JournalId::Session(session) => session.to_string(),
+        JournalId::Agent(agent, run) => format!("{}/{run}", agent.0),
+    }
+}
+
+macro_rules! unavailable {
+    ($($error:ty),+) => {$(
+        impl From<$error> for RecordsError {
+            fn from(error: $error) -> Self {
+                Self::Unavailable(error.to_string())
+            }
+        }
+    )+};
+}
+
+unavailable!(ReadError, SourceError, AddressError, PrivacyError, holdfast_audit::StoreError);
+
+impl From<RequestError> for RecordsError {
+    fn from(error: RequestError) -> Self {
+        if error == RequestError::Full { Self::Full } else { Self::Unavailable(error.to_string()) }
+    }
+}
+
+impl From<WriteError> for RecordsError {
+    fn from(error: WriteError) -> Self {
+        if error == WriteError::Refused(Refused::Full) {
+            Self::Full
+        } else {
+            Self::Unavailable(error.to_string())
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! The bytes of the files that records name. A file is imported after its record, so an erasure always finds it.
+
+use aws_lc_rs::digest;
+use axum::body::Body;
+use axum::extract::Path;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use futures_util::StreamExt as _;
+use holdfast_records::api::Action;
+use holdfast_records::server::{FileStore, NamedFile, Records, RecordsError};
+
+use super::{records, run_action};
+use crate::edge::auth::Staff;
+use crate::edge::http::Params;
+use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::files::{FileCopy, Files, Upload};
+use crate::json::errors::{Code, Problem};
+use crate::shard::api::Wait;
+use crate::types::SessionId;
+use crate::types::file::FileId;
+
+pub(super) fn routes() -> Routes {
+    handlers![export_record_file, import_record_file]
+}
+
+impl FileStore for Files {
+    fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>> {
+        let files = self.clone();
+        Box::pin(async move {
+            let found = Files::has(&files, FileCopy { session, key }).await;
+            found.map_err(|error| RecordsError::Unavailable(error.to_string()))
+        })
+    }
+}
+
+async fn named(records: &Records, path: &(String, String)) -> Result<(FileCopy, FileId, NamedFile), Problem> {
+    let (session, id) = SessionId::parse(&path.0).zip(FileId::parse(&path.1)).ok_or(Code::NoFile)?;
+    let file = records.file(session, id).await?.ok_or(Code::NoFile)?;
+    Ok((FileCopy { session, key: id.key }, id, file))
+}
+
+/// Export a file that a record names
+#[utoipa::path(get, path = "/v1/admin/records/files/{session}/{file}", tag = "admin",
+    params(("session" = String, Path), ("file" = String, Path), ("run" = String, Query)),
+    responses((status = 200, content((Binary = "application/octet-stream"))),
+        (status = 404, description = "no_file"), (status = 409, description = "level_too_low")))]
+async fn export_record_file(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Path(path): Path<(String, String)>,
+    params: Params,
+) -> Result<Response, Problem> {
+    let records = records(&shared, &router)?;
+    run_action(&records, &caller, &params, &[Action::Export])?;
+    let (copy, _, file) = named(&records, &path).await?;
+    let files = shared.files.as_ref().ok_or(Code::NoFile)?;
+    if !files.has(copy).await? {
+        return Err(Code::NoFile.into());
+    }
+    let headers = [
+        (header::CONTENT_TYPE, "application/octet-stream".to_owned()),
+        (header::CONTENT_LENGTH, file.bytes.to_string()),
+    ];
+    Ok((headers, Body::from_stream(files.read(copy, (0, file.bytes)))).into_response())
+}
+
+/// Import a file that a record names
+///
+/// The bytes must have the size and the SHA-256 that the record states. They are not scanned again.
+#[utoipa::path(put, path = "/v1/admin/records/files/{session}/{file}", tag = "admin",
+    params(("session" = String, Path), ("file" = String, Path), ("run" = String, Query)),
+    request_body(content = Binary, content_type = "application/octet-stream"),
+    responses((status = 204), (status = 404, description = "no_file"), (status = 409, description = "level_too_low")))]
+async fn import_record_file(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Path(path): Path<(String, String)>,
+    params: Params,
+    body: Body,
+) -> Result<StatusCode, Problem> {
+    let records = records(&shared, &router)?;
+    run_action(&records, &caller, &params, &[Action::Import])?;
+    let (copy, id, file) = named(&records, &path).await?;
+    let files = shared.files.as_ref().ok_or(Code::NoFileStore)?;
+    if file.bytes > files.backend.max_file_size() {
+        return Err(Problem::too_large("file", files.backend.max_file_size()));
+    }
+    if files.has(copy).await? {
+        return Ok(StatusCode::NO_CONTENT);
+    }
+    let mut upload = files.begin_copy(copy).await?;
+    let stored = async {
+        receive(&mut upload, body, id, file.bytes).await?;
+        // An erasure during the upload has not found the file.
+        named(&records, &path).await
+    };
+    if let Err(problem) = stored.await {
+        upload.discard().await;
+        return Err(problem);
+    }
+    upload.keep_until(file.expires).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+async fn receive(upload: &mut Upload, body: Body, id: FileId, size: u64) -> Result<(), Problem> {
+    let damaged =
+        || Problem::malformed("file", "The file differs from the size or the checksum in its record");
+    let (mut chunks, mut hash, mut left) =
+        (body.into_data_stream(), digest::Context::new(&digest::SHA256), size);
+    while let Some(chunk) = chunks.next().await {
+        let chunk = chunk.map_err(|_| Code::BodyIncomplete)?;
+        left = left.checked_sub(chunk.len() as u64).ok_or_else(damaged)?;
+        hash.update(&chunk);
+        upload.write(chunk).await?;
+    }
+    if left > 0 || hash.finish().as_ref() != id.sha256 {
+        return Err(damaged());
+    }
+    Ok(upload.finish().await?)
+}
