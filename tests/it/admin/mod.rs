@@ -9,5 +9,6 @@ mod init;
 mod integrations;
 mod passwords;
 mod privacy;
+mod records;
 mod redaction;
 mod support;

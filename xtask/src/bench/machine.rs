@@ -68,6 +68,11 @@ pub fn memory(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "VmRSS:")
 }
 
+/// The highest resident memory that a running process has had, in bytes.
+pub fn peak_memory(pid: u32) -> anyhow::Result<f64> {
+    status_bytes(pid, "VmHWM:")
+}
+
 /// The resident memory of a process without mapped files, in bytes.
 pub fn anonymous_memory(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "RssAnon:")

@@ -9,6 +9,7 @@ mod growth;
 pub mod nemesis;
 pub mod observe;
 pub mod play;
+mod records;
 pub mod report;
 mod reports;
 mod scenario;
@@ -47,6 +48,8 @@ enum What {
     Reports(reports::Args),
     /// Erase a contact while nodes are killed, then search every store, index and export for its data
     Erasure(erasure::Args),
+    /// Move generated history from the embedded store to Cassandra, and compare the two
+    Move(records::Args),
     /// Run `holdfast drill` as an operator would
     Shipped(crate::test::drill::Args),
 }
@@ -125,6 +128,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Channels(args) => channels::run(args)?,
         What::Reports(args) => reports::run(args)?,
         What::Erasure(args) => erasure::run(args)?,
+        What::Move(args) => records::run(args)?,
         What::Shipped(args) => return crate::test::drill::run(args),
     };
     if report.is_missed() {

@@ -105,13 +105,24 @@ impl Server {
         arguments: &[&OsStr],
         settings: &[(&str, &str)],
         patience: Duration,
+        waiting: impl FnMut(),
+    ) -> anyhow::Result<Self> {
+        Self::launch_binary((&holdfast(), data), arguments, settings, patience, waiting)
+    }
+
+    /// The same with a given binary instead of the release build.
+    pub fn launch_binary(
+        (binary, data): (&Path, &Path),
+        arguments: &[&OsStr],
+        settings: &[(&str, &str)],
+        patience: Duration,
         mut waiting: impl FnMut(),
     ) -> anyhow::Result<Self> {
         let [public, staff, ops, peer] = node::free()?;
         let log = std::fs::File::create(data.with_extension("log")).context("cannot write the node's log")?;
         let mut command = Command::new("sh");
         // A shell is the only way to more files without unsafe code.
-        command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(holdfast());
+        command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(binary);
         command.args(["serve", "--log-level", "warn", "--public", &public.to_string()]);
         command.args(["--staff", &staff.to_string(), "--ops", &ops.to_string(), "--peer", &peer.to_string()]);
         command.arg("--data").arg(data).args(arguments);
