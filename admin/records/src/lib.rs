@@ -6,8 +6,8 @@ mod body;
 pub mod client;
 mod conversation;
 pub mod entry;
-pub mod ucs;
 pub mod server;
+pub mod ucs;
 
 pub use conversation::{Conversation, Invalid};
 // `#[derive(Row)]` refers to `crate::codec`.

@@ -1,5 +1,5 @@
 //! Tests of `holdfast-records`, through its public interface.
 
-mod ucs;
 mod archive;
 mod resume;
+mod ucs;

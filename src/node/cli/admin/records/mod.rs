@@ -1,5 +1,6 @@
 //! `holdfast records`: moves conversations and contacts between a node and an archive.
 
+mod convert;
 mod node;
 
 use std::path::PathBuf;
@@ -55,6 +56,9 @@ pub enum Records {
     /// Check that a node has everything in an archive. Exits with 1 if there are differences.
     #[command(after_help = COMPARE_HELP)]
     Compare(Source),
+    /// Convert the transcripts of another system into an archive.
+    #[command(subcommand)]
+    Convert(convert::Convert),
 }
 
 /// Options of `export`.
@@ -113,6 +117,7 @@ pub fn run(command: &Records) -> anyhow::Result<Exit> {
             let purpose = if *dry_run { Purpose::DryRun } else { Purpose::Import };
             block_on(import(source, purpose, (*mask || *no_mask).then_some(*mask)))
         }
+        Records::Convert(format) => convert::run(format),
         Records::Compare(source) => block_on(import(source, Purpose::Compare, Some(false))),
     }
 }
