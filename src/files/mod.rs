@@ -213,8 +213,11 @@ impl Upload {
         let _ = self.files.ledger.settle(&self.noted, keep).await;
     }
 
-    /// Keeps an imported copy until it expires. If it has expired already, the next sweep retires it.
-    pub async fn keep_until(self, expires: Option<crate::types::Time>) -> Result<(), FilesError> {
+    /// Keeps an imported copy until it expires. One that has expired already is retired.
+    pub async fn keep_until(self, expires: Option<Time>) -> Result<(), FilesError> {
+        if expires.is_some_and(|expires| expires <= self.noted.at) {
+            return self.files.retire(&self.noted, self.noted.at).await;
+        }
         self.files.ledger.settle(&self.noted, expires.map(|expires| expires.since(self.noted.at))).await
     }
 
