@@ -86,6 +86,7 @@ async function auditLog(cluster, page) {
   await page.getByText("No entry matches.").waitFor();
   await page.getByRole("link", { name: "Clear filters" }).click();
   await shown(100);
+  assert.equal(await page.getByLabel("Who").inputValue(), "");
 }
 
 await Cluster.run(CENTER, (cluster) =>

@@ -1,6 +1,7 @@
 /** The audit log, with filters and a CSV export. The filters are in the address. */
 
 import { useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { AuditPage as Page } from "../../api/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { useAction, useResource } from "../../staff/requests.ts";
@@ -49,14 +50,19 @@ function FilterForm({ isFiltered, onSearch }: { isFiltered: boolean; onSearch: (
     ask(filters, { step: true });
     onSearch();
   };
-  // The key replaces a field when a link or the back button changes its filter.
-  const field = (name: keyof Filters) => {
-    const value = asked.value[name] ?? "";
-    return { name, key: `${name}=${value}`, defaultValue: value, autocomplete: "off", spellcheck: false };
-  };
+  const field = (name: keyof Filters) => ({
+    name,
+    defaultValue: asked.value[name] ?? "",
+    autocomplete: "off",
+    spellcheck: false,
+  });
+  // A link or the back button changes the filters, and what was typed must follow.
+  const form = useRef<HTMLFormElement>(null);
+  useLayoutEffect(() => form.current?.reset(), [asked.value]);
   return (
     <>
       <form
+        ref={form}
         class="admin-toolbar"
         aria-label={t("filter.label")}
         onSubmit={(event) => {
