@@ -15,7 +15,7 @@ use crate::outline::Outline;
 use crate::redact::{redact_comments, restore, splice};
 use crate::schema::{Node, SectionKind, entry_path, sections};
 use crate::snapshot::Snapshot;
-use crate::values::{self, ConfigValue, read_key};
+use crate::values::{self, ConfigTable, read_key};
 
 /// The deepest nesting of a key and of a value. No key of the schema comes near it.
 const DEPTH_MAX: usize = 12;
@@ -39,7 +39,7 @@ pub struct Edit {
     pub create: bool,
     /// New values by TOML key, such as `timers.leave_after`.
     #[serde(default)]
-    #[schema(value_type = BTreeMap<String, ConfigValue>)]
+    #[schema(value_type = ConfigTable)]
     pub set: Map<String, Value>,
     /// TOML keys that return to their defaults.
     #[serde(default)]

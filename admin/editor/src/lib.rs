@@ -38,4 +38,4 @@ pub use restore::Overwrite;
 pub use review::{Proposal, Report, Review};
 pub use schema::SectionKind;
 pub use snapshot::{Entry, EntryDetail, EntryPage, SectionSummary, Snapshot};
-pub use values::ConfigValue;
+pub use values::ConfigTable;

@@ -16,7 +16,7 @@ use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
 use crate::redact::{PLACEHOLDER, Scrubber, visible};
 use crate::schema::{Node, SectionKind, entry_path, sections};
-use crate::values::{self, ConfigValue};
+use crate::values::{self, ConfigTable};
 
 /// A valid configuration. What only some requests need is computed on first use.
 pub struct Snapshot {
@@ -47,7 +47,7 @@ pub struct Entry {
     /// Empty for a single table.
     pub name: String,
     /// The keys that the file sets. A flow has only `steps`.
-    #[schema(value_type = BTreeMap<String, ConfigValue>)]
+    #[schema(value_type = ConfigTable)]
     pub values: Value,
 }
 

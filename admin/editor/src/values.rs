@@ -3,25 +3,55 @@
 use holdfast_core::center::quoted;
 use serde_json::{Map, Value};
 use toml_edit::{Item, Key, TableLike};
-use utoipa::openapi::{ObjectBuilder, OneOfBuilder, Ref, RefOr, Schema, Type};
+use utoipa::openapi::{ArrayBuilder, ObjectBuilder, OneOfBuilder, Ref, RefOr, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
 use crate::schema::Node;
 
-/// Describes a configuration value in OpenAPI documents.
+/// Describes a table of the configuration in OpenAPI documents. Client generators need this named object to
+/// resolve the recursion.
+pub struct ConfigTable;
+
+/// Describes a value of the configuration in OpenAPI documents.
 pub struct ConfigValue;
 
-impl ToSchema for ConfigValue {}
+type Schemas = Vec<(String, RefOr<Schema>)>;
+
+fn add_schemas(schemas: &mut Schemas) {
+    schemas.push((ConfigTable::name().into_owned(), ConfigTable::schema()));
+    schemas.push((ConfigValue::name().into_owned(), ConfigValue::schema()));
+}
+
+impl ToSchema for ConfigTable {
+    fn schemas(schemas: &mut Schemas) {
+        add_schemas(schemas);
+    }
+}
+
+impl ToSchema for ConfigValue {
+    fn schemas(schemas: &mut Schemas) {
+        add_schemas(schemas);
+    }
+}
+
+impl PartialSchema for ConfigTable {
+    fn schema() -> RefOr<Schema> {
+        let value = RefOr::<Schema>::from(Ref::from_schema_name(ConfigValue::name()));
+        let description = "Values by key. `GET /v1/admin/config/schema` describes each key.";
+        ObjectBuilder::new().description(Some(description)).additional_properties(Some(value)).into()
+    }
+}
 
 impl PartialSchema for ConfigValue {
     fn schema() -> RefOr<Schema> {
-        let of = |kind: Type| ObjectBuilder::new().schema_type(kind);
-        let table = of(Type::Object)
-            .additional_properties(Some(RefOr::<Schema>::from(Ref::from_schema_name(Self::name()))));
-        let kinds = [of(Type::String), of(Type::Number), of(Type::Boolean), of(Type::Array), table];
-        let any = kinds.into_iter().fold(OneOfBuilder::new(), |any, kind| any.item(kind));
-        let description = "A value of the configuration. `GET /v1/admin/config/schema` describes each key.";
-        Schema::OneOf(any.description(Some(description)).build()).into()
+        let element = || {
+            let scalars = [Type::String, Type::Number, Type::Boolean].into_iter();
+            let any = scalars
+                .fold(OneOfBuilder::new(), |any, kind| any.item(ObjectBuilder::new().schema_type(kind)));
+            any.item(Ref::from_schema_name(ConfigTable::name()))
+        };
+        let list = ArrayBuilder::new().items(RefOr::T(Schema::OneOf(element().build())));
+        Schema::OneOf(element().item(Schema::Array(list.build())).build()).into()
     }
 }
 

@@ -6,7 +6,7 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::{HeaderMap, Uri, header};
 use axum::response::IntoResponse;
-use holdfast_editor::{ConfigValue, EntryDetail, EntryPage, SectionSummary};
+use holdfast_editor::{ConfigTable, EntryDetail, EntryPage, SectionSummary};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -61,7 +61,7 @@ async fn get_config_overview(
 ///
 /// Its `x-` annotations describe secrets, references, durations and the order of keys, for forms.
 #[utoipa::path(get, path = "/v1/admin/config/schema", tag = "admin",
-    responses((status = 200, body = BTreeMap<String, ConfigValue>, content_type = "application/json")))]
+    responses((status = 200, body = ConfigTable, content_type = "application/json")))]
 async fn get_config_schema() -> impl IntoResponse {
     static SCHEMA: LazyLock<String> = LazyLock::new(|| center_schema().to_string());
     ([(header::CONTENT_TYPE, "application/json")], SCHEMA.as_str())
