@@ -43,6 +43,7 @@ var u = {
 	"words.entry.removed": "{entry} is deleted",
 	"words.entry.changed": "{entry} is changed",
 	"words.changed": "{label}: {to} instead of {from}",
+	"words.changedText": "{label}: “{to}” instead of “{from}”",
 	"words.set": "{label}: {to}",
 	"words.removed": "{label}: no longer set",
 	"words.replaced": "{label}: changed",

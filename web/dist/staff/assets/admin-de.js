@@ -42,6 +42,7 @@ var e = {
 	"words.entry.removed": "{entry} wird gelöscht",
 	"words.entry.changed": "{entry} wird geändert",
 	"words.changed": "{label}: {to} statt {from}",
+	"words.changedText": "{label}: „{to}“ statt „{from}“",
 	"words.set": "{label}: {to}",
 	"words.removed": "{label}: nicht mehr festgelegt",
 	"words.replaced": "{label}: geändert",

@@ -1,9 +1,9 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
-import { $ as e, Bn as t, C as n, En as r, Et as i, F as a, Gn as o, Hn as s, In as c, J as l, Jn as u, Jt as d, Ln as f, Mn as p, Nn as m, On as h, Ot as g, P as _, Qt as v, Rn as ee, S as y, T as b, Un as x, W as te, Wn as ne, Xn as re, Y as ie, Yn as ae, Yt as oe, Z as se, Zn as ce, Zt as le, _n as S, _t as ue, a as de, an as C, bn as et, c as tt, ct as nt, d as rt, dn as it, et as at, ht as ot, i as st, in as ct, jn as lt, jt as w, l as ut, ln as dt, mn as en, nn as tn, o as nn, pn as rn, q as an, qn as T, sn as on, st as sn, tn as cn, tt as ln, un, w as dn, x as E, xn as er, y as tr, zn as D } from "./shared.js";
-import { a as nr, i as rr, n as O, o as ir, r as k, t as A } from "./Sheet.js";
-import { n as ar, t as j } from "./Link.js";
+import { $ as e, Bn as t, C as n, En as r, Et as i, F as a, Gn as o, Hn as s, In as c, J as l, Jn as u, Jt as d, Ln as f, Mn as p, Nn as m, On as h, Ot as g, P as _, Qt as v, Rn as ee, S as y, T as b, Un as x, W as te, Wn as ne, Xn as re, Y as ie, Yn as ae, Yt as oe, Z as se, Zn as ce, Zt as le, _n as ue, _t as de, a as et, an as S, bn as tt, c as nt, ct as rt, d as it, dn as at, et as ot, ht as st, i as ct, in as lt, jn as ut, jt as C, l as dt, ln as en, mn as tn, nn, o as rn, pn as an, q as on, qn as w, sn, st as cn, tn as ln, tt as un, un as dn, w as er, x as T, xn as tr, y as nr, zn as E } from "./shared.js";
+import { a as rr, i as ir, n as D, o as ar, r as O, t as k } from "./Sheet.js";
+import { n as or, t as A } from "./Link.js";
 // src/admin/parts/poll.ts
-function or(e, t) {
+function sr(e, t) {
 	let n = !1, r = setInterval(async () => {
 		n || document.hidden || (n = !0, await e.load(), n = !1);
 	}, t);
@@ -11,46 +11,46 @@ function or(e, t) {
 		clearInterval(r), e.cancel();
 	};
 }
-function sr(e, t, n = null) {
+function cr(e, t, n = null) {
 	let r = y(e, "", n);
-	return T(() => or(r, t), [r]), r;
+	return w(() => sr(r, t), [r]), r;
 }
 // src/admin/model/values.ts
-var M = (e) => typeof e == "object" && !Array.isArray(e), cr = (e) => M(e) ? e : {}, N = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], lr = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), ur = (e) => typeof e == "string" && e.startsWith("(hidden"), dr = (e) => typeof e == "string" && e.startsWith("file:"), P = (e, t) => M(e) && Object.hasOwn(e, t) ? e[t] : void 0, F = (e, t) => t.reduce(P, e);
-function I(e, t, n) {
+var j = (e) => typeof e == "object" && !Array.isArray(e), lr = (e) => j(e) ? e : {}, M = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], ur = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), dr = (e) => typeof e == "string" && e.startsWith("(hidden"), ei = (e) => typeof e == "string" && e.startsWith("file:"), N = (e, t) => j(e) && Object.hasOwn(e, t) ? e[t] : void 0, P = (e, t) => t.reduce(N, e);
+function F(e, t, n) {
 	let r = {
-		...cr(e),
+		...lr(e),
 		[t]: n ?? ""
 	};
 	return n === void 0 && delete r[t], r;
 }
-function ei(e, t, n) {
+function ti(e, t, n) {
 	let [r, ...i] = t;
-	return r === void 0 ? n : n === void 0 && F(e, t) === void 0 ? e : I(e, r, ei(P(e, r), i, n));
+	return r === void 0 ? n : n === void 0 && P(e, t) === void 0 ? e : F(e, r, ti(N(e, r), i, n));
 }
-var ti = (e) => Object.keys(e).length === 0;
-function L(e, t) {
-	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => L(e, t[n])) : !M(e) || !M(t) ? e === t : Object.keys({
+var ni = (e) => Object.keys(e).length === 0;
+function I(e, t) {
+	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => I(e, t[n])) : !j(e) || !j(t) ? e === t : Object.keys({
 		...e,
 		...t
-	}).every((n) => L(P(e, n), P(t, n)));
+	}).every((n) => I(N(e, n), N(t, n)));
 }
-function ni(e, t, n = []) {
-	return L(e, t) ? [] : M(t) && (M(e) || e === void 0 && !ti(t)) ? Object.keys({
-		...cr(e),
+function ri(e, t, n = []) {
+	return I(e, t) ? [] : j(t) && (j(e) || e === void 0 && !ni(t)) ? Object.keys({
+		...lr(e),
 		...t
-	}).flatMap((r) => ni(P(e, r), P(t, r), [...n, r])) : [n];
+	}).flatMap((r) => ri(N(e, r), N(t, r), [...n, r])) : [n];
 }
-var R = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), ri = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
+var L = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), ii = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
 // src/admin/model/schema.ts
-function z(e) {
+function R(e) {
 	return e["x-kind"] === "list" ? e.anyOf?.[1] ?? {} : e.items ?? (e.additionalProperties || e);
 }
-var ii = (e) => e?.anyOf?.[0]?.enum ?? [], ai = (e) => !!(e["x-secret"] ?? z(e)["x-secret"]);
+var ai = (e) => e?.anyOf?.[0]?.enum ?? [], z = (e) => !!(e["x-secret"] ?? R(e)["x-secret"]);
 function oi(e, t) {
 	let n = e["x-tag"];
 	if (!n) return;
-	let r = String(P(t, n) ?? "").trim().toLowerCase();
+	let r = String(N(t, n) ?? "").trim().toLowerCase();
 	return e.anyOf?.find(({ title: e }) => e === r) ?? e.anyOf?.[0];
 }
 var si = (e) => e["x-kind"] ? [e] : (e.anyOf ?? []).flatMap(si);
@@ -68,22 +68,22 @@ function li(e, t) {
 	})));
 }
 function ui(e, t) {
-	return t.reduce((e, t) => e.properties ? ci(e, t) : z(e), e);
+	return t.reduce((e, t) => e.properties ? ci(e, t) : R(e), e);
 }
 function di(e) {
 	return e.default !== void 0 || e["x-kind"] !== "list" ? e.default : (/By default (`[^`]+`(?:(?:, | and )`[^`]+`)*)\.$/.exec(e.description ?? "")?.[1])?.split("`").filter((e, t) => t % 2 == 1);
 }
 function ea(e, t, n) {
-	return ai(e) ? N(t).some(n) : Array.isArray(t) ? t.some((t) => ea(z(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => ea(ui(e, [t]), r, n));
+	return z(e) ? M(t).some(n) : Array.isArray(t) ? t.some((t) => ea(R(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => ea(ui(e, [t]), r, n));
 }
 // src/admin/model/center.ts
-var ta = 5e3, B = 6e4, V = new tr(() => d("GET /v1/admin/config", { timeoutMs: B })), na = new tr(async () => await d("GET /v1/admin/config/schema", {})), ra = D(0), H = f(() => Math.max(ra.value, V.data.value?.version ?? 0)), U = f(() => V.data.value?.mode === "read-only"), ia = f(() => V.data.value?.level ?? 0);
+var ta = 5e3, B = 6e4, V = new nr(() => d("GET /v1/admin/config", { timeoutMs: B })), na = new nr(async () => await d("GET /v1/admin/config/schema", {})), ra = E(0), H = f(() => Math.max(ra.value, V.data.value?.version ?? 0)), U = f(() => V.data.value?.mode === "read-only"), ia = f(() => V.data.value?.level ?? 0);
 function aa(e) {
 	ra.value = Math.max(ra.peek(), e), V.load();
 }
 var oa = (e) => e.catch((e) => {
-	throw e instanceof tn && e.status === 412 && aa(e.details.version), e;
-}), sa = (e) => na.data.value?.properties?.[e] ?? {}, ca = (e) => sa(e)["x-kind"] === "table", W = (e) => z(sa(e)), la = (e, t = {}) => d("GET /v1/admin/config/{section}", {
+	throw e instanceof nn && e.status === 412 && aa(e.details.version), e;
+}), sa = (e) => na.data.value?.properties?.[e] ?? {}, ca = (e) => sa(e)["x-kind"] === "table", W = (e) => R(sa(e)), la = (e, t = {}) => d("GET /v1/admin/config/{section}", {
 	path: { section: e },
 	query: t,
 	timeoutMs: B
@@ -115,7 +115,7 @@ async function ua({ section: e, name: t }) {
 			graph: n.graph
 		};
 	} catch (r) {
-		if (r instanceof tn && r.status === 404) return {
+		if (r instanceof nn && r.status === 404) return {
 			section: e,
 			name: t,
 			version: n
@@ -123,7 +123,7 @@ async function ua({ section: e, name: t }) {
 		throw r;
 	}
 }
-var da = (e) => V.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, eo = (e, t) => e.section === t.section && e.name === t.name, to = ({ base: e, values: t }) => t ? ni(e ?? {}, t) : [];
+var da = (e) => V.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, eo = (e, t) => e.section === t.section && e.name === t.name, to = ({ base: e, values: t }) => t ? ri(e ?? {}, t) : [];
 function no(e) {
 	let { section: t, name: n, base: r, values: i } = e, a = n ? {
 		section: t,
@@ -142,7 +142,7 @@ function no(e) {
 		toml: String(i.toml)
 	};
 	for (let n of to(e)) {
-		let [e, r] = [R(n), F(i, n)];
+		let [e, r] = [L(n), P(i, n)];
 		r === void 0 ? o.unset = [...o.unset ?? [], e] : t === "agent" && e === "password_hash" ? o.password = String(r) : o.set = {
 			...o.set,
 			[e]: r
@@ -153,11 +153,11 @@ function no(e) {
 function ro(e, t) {
 	return {
 		...e,
-		values: ei(e.values, t, F(e.base, t))
+		values: ti(e.values, t, P(e.base, t))
 	};
 }
 function io(e, t) {
-	let n = (e) => e !== void 0 && !M(e), r = t.findIndex((r, i) => n(F(e, t.slice(0, i + 1))));
+	let n = (e) => e !== void 0 && !j(e), r = t.findIndex((r, i) => n(P(e, t.slice(0, i + 1))));
 	return r < 0 ? t : t.slice(0, r + 1);
 }
 function ao(e, t, n) {
@@ -167,48 +167,48 @@ function ao(e, t, n) {
 		base: t.base
 	};
 	if (!e.values || e.base && !t.base) {
-		let i = !L(e.base, t.base) || n.length > 0;
+		let i = !I(e.base, t.base) || n.length > 0;
 		return {
 			...r,
 			conflicts: i ? [[]] : e.conflicts
 		};
 	}
-	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [R(e), e]));
+	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [L(e), e]));
 	for (let r of to(e)) {
 		let o = io(t.base, r), [s, c, l] = [
 			e.base,
 			t.base,
 			e.values
-		].map((e) => F(e, o));
-		!n.some((e) => ri(e, R(o))) && L(s, c) || L(c, l) || a.set(R(o), o), i = ei(i, o, l);
+		].map((e) => P(e, o));
+		!n.some((e) => ii(e, L(o))) && I(s, c) || I(c, l) || a.set(L(o), o), i = ti(i, o, l);
 	}
 	return {
 		...r,
-		values: cr(i),
+		values: lr(i),
 		conflicts: [...a.values()]
 	};
 }
 function oo(e, t) {
-	let n = (e) => !ur(e) && !dr(e);
+	let n = (e) => !dr(e) && !ei(e);
 	return to(e).filter((r) => {
-		let i = F(e.values, r);
-		return R(r) === "password_hash" ? i !== void 0 : ea(ui(t, r), i, n);
+		let i = P(e.values, r);
+		return L(r) === "password_hash" ? i !== void 0 : ea(ui(t, r), i, n);
 	}).reduce(ro, e);
 }
 // src/admin/model/draft.ts
-var so = 300, co = (e) => e instanceof tn && e.status === 412, lo = class {
+var so = 300, co = (e) => e instanceof nn && e.status === 412, lo = class {
 	constructor(e) {
-		C(this, "entries", D([])), C(this, "note", D("")), C(this, "lostSecrets", D(!1)), C(this, "intervening", D(null)), C(this, "applying", D("no")), C(this, "applyProblem", D(null)), C(this, "applied", D(null)), C(this, "generation", D(0)), C(this, "check", D(null)), C(this, "base", f(() => Math.min(...this.entries.value.map(({ version: e }) => e)))), C(this, "edits", f(() => this.entries.value.map(no))), C(this, "input", f(() => JSON.stringify([
+		S(this, "entries", E([])), S(this, "note", E("")), S(this, "lostSecrets", E(!1)), S(this, "intervening", E(null)), S(this, "applying", E("no")), S(this, "applyProblem", E(null)), S(this, "applied", E(null)), S(this, "generation", E(0)), S(this, "check", E(null)), S(this, "base", f(() => Math.min(...this.entries.value.map(({ version: e }) => e)))), S(this, "edits", f(() => this.entries.value.map(no))), S(this, "input", f(() => JSON.stringify([
 			this.base.value,
 			H.value,
 			this.edits.value
-		]))), C(this, "isChecked", f(() => this.check.value?.input === this.input.value)), C(this, "hasConflicts", f(() => this.entries.value.some(({ conflicts: e }) => e.length > 0))), C(this, "newKeys", new Map()), C(this, "store", void 0), C(this, "isChecking", !1), C(this, "isStopped", !1), this.store = new cn("sessionStorage", `holdfast.admin.${e}.`);
+		]))), S(this, "isChecked", f(() => this.check.value?.input === this.input.value)), S(this, "hasConflicts", f(() => this.entries.value.some(({ conflicts: e }) => e.length > 0))), S(this, "newKeys", new Map()), S(this, "store", void 0), S(this, "isChecking", !1), S(this, "isStopped", !1), this.store = new ln("sessionStorage", `holdfast.admin.${e}.`);
 		let t = this.store.get("draft");
 		this.entries.value = t?.entries ?? [], this.note.value = t?.note ?? "", this.lostSecrets.value = t?.hadSecrets ?? !1;
 	}
 	start() {
 		let e = ee(() => {
-			let e = this.entries.value.map((e) => oo(e, W(e.section))), t = this.lostSecrets.value && e.length > 0 || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !L(e, t));
+			let e = this.entries.value.map((e) => oo(e, W(e.section))), t = this.lostSecrets.value && e.length > 0 || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !I(e, t));
 			this.store.set("draft", {
 				entries: n,
 				note: this.note.value,
@@ -266,7 +266,7 @@ var so = 300, co = (e) => e instanceof tn && e.status === 412, lo = class {
 		this.applying.value = "sending", this.applyProblem.value = null;
 		let e = {
 			"If-Match": String(this.base.peek()),
-			"Idempotency-Key": dt()
+			"Idempotency-Key": en()
 		}, t = {
 			edits: this.edits.peek(),
 			note: this.note.peek().trim() || void 0
@@ -278,7 +278,7 @@ var so = 300, co = (e) => e instanceof tn && e.status === 412, lo = class {
 			}] : [];
 		});
 		try {
-			let r = await ct(() => d("POST /v1/admin/config/changes", {
+			let r = await lt(() => d("POST /v1/admin/config/changes", {
 				header: e,
 				body: t,
 				timeoutMs: B
@@ -290,7 +290,7 @@ var so = 300, co = (e) => e instanceof tn && e.status === 412, lo = class {
 				}, this.generation.value += 1, aa(r.version);
 			});
 		} catch (e) {
-			if (!(e instanceof tn)) throw e;
+			if (!(e instanceof nn)) throw e;
 			this.check.value = null, this.applyProblem.value = e;
 		} finally {
 			this.applying.value = "no";
@@ -304,7 +304,7 @@ var so = 300, co = (e) => e instanceof tn && e.status === 412, lo = class {
 		});
 	}
 	setEntries(e) {
-		let t = ({ base: e, values: t }, n) => !L(F(e, n), F(t, n));
+		let t = ({ base: e, values: t }, n) => !I(P(e, n), P(t, n));
 		this.entries.value = e.filter((e) => t(e, [])).map((e) => ({
 			...e,
 			conflicts: e.conflicts.filter((n) => t(e, n))
@@ -322,10 +322,10 @@ var so = 300, co = (e) => e instanceof tn && e.status === 412, lo = class {
 					input: e,
 					entries: n,
 					outcome: r
-				} : await un(on(t));
+				} : await dn(sn(t));
 			} catch (r) {
-				let i = r instanceof tn ? r : new tn(0);
-				i.retryable ? await un(Math.max(i.retryAfterMs, on(t))) : this.check.value = {
+				let i = r instanceof nn ? r : new nn(0);
+				i.retryable ? await dn(Math.max(i.retryAfterMs, sn(t))) : this.check.value = {
 					input: e,
 					entries: n,
 					problem: i
@@ -454,8 +454,8 @@ function as(e, t, n) {
 }
 // src/admin/model/words.ts
 function os(e, ...t) {
-	let n = t.find((e) => Object.hasOwn(ir, e));
-	return n ? rr(n) : it(e);
+	let n = t.find((e) => Object.hasOwn(ar, e));
+	return n ? ir(n) : at(e);
 }
 var K = (e) => os(e, `[${e}]`), ss = (e) => os(e, `[${e}.]`, `[${e}]`), cs = ({ section: e, name: t }) => `${ss(e)} ${t}`.trim();
 function ls(e, t) {
@@ -466,21 +466,21 @@ function us(e, t) {
 	let n = (n) => ui(W(e), t.slice(0, n)).properties;
 	return t.map((r, i) => n(i) ? ls(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
 }
-var ds = (e) => os(e, `=${e}`), ec = (e, t) => new Intl.NumberFormat(lt.value, {
+var ds = (e) => os(e, `=${e}`), ec = (e, t) => new Intl.NumberFormat(ut.value, {
 	style: "unit",
 	unit: e,
 	unitDisplay: "long"
 }).formatToParts(t), tc = 160;
 function q(e, t) {
 	let n = e["x-kind"];
-	if (t === void 0) return e.default === void 0 ? k("value.unset") : q(e, e.default);
-	if (Array.isArray(t)) return t.map((t) => q(z(e), t)).join(", ") || k("value.none");
-	if (M(t)) {
+	if (t === void 0) return e.default === void 0 ? O("value.unset") : q(e, e.default);
+	if (Array.isArray(t)) return t.map((t) => q(R(e), t)).join(", ") || O("value.none");
+	if (j(t)) {
 		let n = Object.entries(t).map(([t, n]) => `${t && `${t}: `}${q(ui(e, [t]), n)}`);
-		return n.length > 0 ? `(${n.join(", ")})` : k("value.none");
+		return n.length > 0 ? `(${n.join(", ")})` : O("value.none");
 	}
-	if (ai(e) && !dr(t)) return k("value.secret");
-	if (n === "boolean") return k(lr(t) ? "value.yes" : "value.no");
+	if (z(e) && !ei(t)) return O("value.secret");
+	if (n === "boolean") return O(ur(t) ? "value.yes" : "value.no");
 	if (n === "choice") return ds(String(t));
 	let r = [
 		"duration",
@@ -492,7 +492,7 @@ function q(e, t) {
 	return i.length > tc ? `${i.slice(0, tc)}…` : i;
 }
 function J(e) {
-	return e.code === "config_read_only" ? k("readOnly") : e.code === "version_conflict" ? k("change.stale") : e.code === "level_too_low" ? k("level.low") : e.status === 401 ? en("refused.signedOut") : e.code ? e.detail ?? e.title ?? n(e) : k("unreachable");
+	return e.code === "config_read_only" ? O("readOnly") : e.code === "version_conflict" ? O("change.stale") : e.code === "level_too_low" ? O("level.low") : e.status === 401 ? tn("refused.signedOut") : e.code ? e.detail ?? e.title ?? n(e) : O("unreachable");
 }
 // src/admin/parts/Copy.tsx
 function nc({ text: e, label: t }) {
@@ -505,26 +505,26 @@ function nc({ text: e, label: t }) {
 			succeeded: t
 		};
 	}, i = n.value?.text === e ? n.value : null;
-	return w(_, {
+	return C(_, {
 		small: !0,
 		icon: i?.succeeded ? te : ie,
 		title: t,
 		onClick: () => void r(),
-		children: w("span", {
+		children: C("span", {
 			"aria-live": "polite",
-			children: k(i ? i.succeeded ? "copy.done" : "copy.failed" : "copy")
+			children: O(i ? i.succeeded ? "copy.done" : "copy.failed" : "copy")
 		})
 	});
 }
 function rc({ text: e, label: t }) {
-	return w("div", {
+	return C("div", {
 		class: "admin-copy",
 		role: "group",
 		"aria-label": t,
-		children: [w("code", {
+		children: [C("code", {
 			class: "grow",
 			children: e
-		}), w(nc, {
+		}), C(nc, {
 			text: e,
 			label: t
 		})]
@@ -533,9 +533,9 @@ function rc({ text: e, label: t }) {
 // src/admin/parts/Prose.tsx
 function Y({ text: e, lang: t = "en" }) {
 	let n = e.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1").split("`");
-	return w("span", {
+	return C("span", {
 		lang: t,
-		children: n.map((e, t) => t % 2 == 1 ? w("code", { children: e }, t) : e)
+		children: n.map((e, t) => t % 2 == 1 ? C("code", { children: e }, t) : e)
 	});
 }
 var ic = {
@@ -544,22 +544,22 @@ var ic = {
 	"hours.open": "help.open"
 }, ac = (e) => e.replace(/: `\{ [^`]*\}`\.$/, ".").replaceAll("name of the table", "name of the entry");
 function oc(e, t) {
-	let [n, r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = nr.value;
+	let [n, r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = rr.value;
 	if (n === void 0) return i[e];
 	let a = ic[`${r}.${n}`];
-	return a ? k(a) : i[`${r}.${n}`] ?? i[`*.${n}`];
+	return a ? O(a) : i[`${r}.${n}`] ?? i[`*.${n}`];
 }
 function sc({ section: e, path: t, schema: n }) {
 	let r = oc(e, t), i = n["x-description"];
-	return w("p", {
+	return C("p", {
 		class: "soft",
 		children: [
-			r ? w(Y, {
+			r ? C(Y, {
 				text: r,
 				lang: document.documentElement.lang
-			}) : w(Y, { text: ac(n.description ?? "") }),
+			}) : C(Y, { text: ac(n.description ?? "") }),
 			" ",
-			i && w(Y, { text: i })
+			i && C(Y, { text: i })
 		]
 	});
 }
@@ -567,33 +567,33 @@ function sc({ section: e, path: t, schema: n }) {
 var cc = 20;
 function lc({ outcome: e, entries: t = [] }) {
 	let { errors: n, warnings: r, regained_access: i, retention: a } = e;
-	return w(u, { children: [
-		w(dc, {
+	return C(u, { children: [
+		C(dc, {
 			kind: "error",
 			findings: n,
 			entries: t
 		}),
-		e.removes_own_access && w(O, {
+		e.removes_own_access && C(D, {
 			kind: "warning",
-			children: k("change.ownAccess")
+			children: O("change.ownAccess")
 		}),
-		a.map(({ service: e, keep: t, conversations: n, capped: r, effective_at: i }) => w(O, {
+		a.map(({ service: e, keep: t, conversations: n, capped: r, effective_at: i }) => C(D, {
 			kind: "warning",
-			children: k(r ? "retention.atLeast" : "retention.estimate", {
+			children: O(r ? "retention.atLeast" : "retention.estimate", {
 				service: e,
 				count: n,
 				keep: q({ "x-kind": "duration" }, t),
-				time: et(i)
+				time: tt(i)
 			})
 		}, e)),
-		i.length > 0 && w(O, {
+		i.length > 0 && C(D, {
 			kind: "warning",
-			children: [k("change.regained", { count: i.length }), w(uc, {
+			children: [O("change.regained", { count: i.length }), C(uc, {
 				items: i,
 				children: (e) => `${cs(e)} (${e.roles.join(", ")})`
 			})]
 		}),
-		w(dc, {
+		C(dc, {
 			kind: "warning",
 			findings: r,
 			entries: t
@@ -601,18 +601,18 @@ function lc({ outcome: e, entries: t = [] }) {
 	] });
 }
 function uc({ items: e, children: t }) {
-	return w("ul", {
+	return C("ul", {
 		class: "admin-findings",
-		children: [e.slice(0, cc).map((e, n) => w("li", { children: t(e) }, n)), e.length > cc && w("li", { children: k("words.more", { count: e.length - cc }) })]
+		children: [e.slice(0, cc).map((e, n) => C("li", { children: t(e) }, n)), e.length > cc && C("li", { children: O("words.more", { count: e.length - cc }) })]
 	});
 }
 function dc({ kind: e, findings: t, entries: n }) {
 	if (t.length === 0) return null;
 	let r = ({ edit: e = -1, key: t, line: r, path: i }) => {
 		let a = n[e];
-		if (!a) return w("code", { children: i });
-		let { section: o, name: s } = a, c = o === "flow" ? r && k("flow.line", { line: r }) : t && us(o, t.split("."));
-		return w(j, {
+		if (!a) return C("code", { children: i });
+		let { section: o, name: s } = a, c = o === "flow" ? r && O("flow.line", { line: r }) : t && us(o, t.split("."));
+		return C(A, {
 			to: s ? {
 				section: o,
 				name: s
@@ -620,14 +620,14 @@ function dc({ kind: e, findings: t, entries: n }) {
 			children: [cs(a), c].filter(Boolean).join(" · ")
 		});
 	};
-	return w("div", {
+	return C("div", {
 		class: `admin-notice ${e}`,
-		children: w(uc, {
+		children: C(uc, {
 			items: t,
-			children: (e) => w(u, { children: [
+			children: (e) => C(u, { children: [
 				r(e),
 				": ",
-				w(Y, { text: e.message })
+				C(Y, { text: e.message })
 			] })
 		})
 	});
@@ -654,22 +654,22 @@ function rl({ diff: e }) {
 			};
 		});
 	});
-	return t.length === 0 ? null : w("figure", {
+	return t.length === 0 ? null : C("figure", {
 		class: "admin-diff",
 		tabIndex: 0,
 		dir: "ltr",
-		"aria-label": k("change.diff"),
-		children: [t.slice(0, el).map(({ kind: e, text: t, number: n, isFirst: r }, i) => w("div", {
+		"aria-label": O("change.diff"),
+		children: [t.slice(0, el).map(({ kind: e, text: t, number: n, isFirst: r }, i) => C("div", {
 			class: `${e} ${r ? "first" : ""}`,
 			children: [
-				w("span", {
+				C("span", {
 					"aria-hidden": "true",
 					children: n
 				}),
-				w("span", { children: tl[e] }),
-				w("code", { children: t })
+				C("span", { children: tl[e] }),
+				C("code", { children: t })
 			]
-		}, i)), (e.truncated || t.length > el) && w("figcaption", { children: k("change.truncated") })]
+		}, i)), (e.truncated || t.length > el) && C("figcaption", { children: O("change.truncated") })]
 	});
 }
 // src/admin/change/Words.tsx
@@ -680,14 +680,18 @@ function al({ section: e, path: t, from: n, to: r, only: i }) {
 		from: q(a, n),
 		to: q(a, r)
 	};
-	return i === "fact" || ai(a) && o.from === o.to ? k("words.replaced", o) : r === void 0 && a.default === void 0 ? k("words.removed", o) : k(i === "new" || n === void 0 && a.default === void 0 ? "words.set" : "words.changed", o);
+	if (i === "fact" || z(a) && o.from === o.to) return O("words.replaced", o);
+	if (r === void 0 && a.default === void 0) return O("words.removed", o);
+	if (i === "new" || n === void 0 && a.default === void 0) return O("words.set", o);
+	let s = !z(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
+	return O(s ? "words.changedText" : "words.changed", o);
 }
 function ol({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o }) {
 	let s = cs({
 		section: e,
 		name: t
 	});
-	if (!n) return k(`words.entry.${r}`, { entry: s });
+	if (!n) return O(`words.entry.${r}`, { entry: s });
 	let c = o ? "fact" : void 0;
 	return `${s} · ${al({
 		section: e,
@@ -698,79 +702,79 @@ function ol({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o })
 	})}`;
 }
 function sl({ changes: e, count: t = e.length }) {
-	return w("ul", {
+	return C("ul", {
 		class: "admin-words",
-		children: [e.slice(0, il).map((e, t) => w("li", { children: ol(e) }, t)), t > il && w("li", { children: k("words.more", { count: t - il }) })]
+		children: [e.slice(0, il).map((e, t) => C("li", { children: ol(e) }, t)), t > il && C("li", { children: O("words.more", { count: t - il }) })]
 	});
 }
 // src/admin/change/Panel.tsx
 var cl = 400;
 function ll() {
 	let e = G(), t = e.entries.value, { outcome: n, entries: r } = e.check.value ?? {}, i = e.intervening.value;
-	return w("aside", {
+	return C("aside", {
 		class: "admin-change",
 		id: "change",
 		tabIndex: -1,
 		"aria-labelledby": "change-title",
 		children: [
-			w("h2", {
+			C("h2", {
 				id: "change-title",
-				children: k("change.title")
+				children: O("change.title")
 			}),
-			e.lostSecrets.value && w(O, {
+			e.lostSecrets.value && C(D, {
 				kind: "warning",
-				children: k("change.lostSecrets")
+				children: O("change.lostSecrets")
 			}),
-			t.length === 0 ? w(ul, { draft: e }) : w(u, { children: [
-				t.map((e) => w(eu, { entry: e }, `${e.section} ${e.name}`)),
-				i && w(O, { children: [w("p", {
+			t.length === 0 ? C(ul, { draft: e }) : C(u, { children: [
+				t.map((e) => C(eu, { entry: e }, `${e.section} ${e.name}`)),
+				i && C(D, { children: [C("p", {
 					role: "status",
-					children: k("change.intervening", { version: i.version })
-				}), w(sl, { changes: i.changes })] }),
-				n && w(lc, {
+					children: O("change.intervening", { version: i.version })
+				}), C(sl, { changes: i.changes })] }),
+				n && C(lc, {
 					outcome: n,
 					entries: r
 				}),
-				n && w(rl, { diff: n.diff }),
-				w(ru, { draft: e })
+				n && C(rl, { diff: n.diff }),
+				C(ru, { draft: e })
 			] })
 		]
 	});
 }
 function ul({ draft: e }) {
 	let t = e.applied.value, n = x(null);
-	if (T(() => {
+	if (w(() => {
 		document.activeElement === document.body && n.current?.focus();
-	}, [t]), !t) return w("p", {
+	}, [t]), !t) return C("p", {
 		class: "soft",
-		children: k(U.value ? "readOnly" : "change.none")
+		children: O(U.value ? "readOnly" : "change.none")
 	});
 	let { version: r, applied: i } = t.outcome;
-	return w(u, { children: [w("p", {
+	return C(u, { children: [C("p", {
 		class: "row",
 		role: "status",
 		tabIndex: -1,
 		ref: n,
-		children: [w(te, {}), k(i ? "change.applied" : "change.same", { version: r })]
-	}), w(j, {
+		children: [C(te, {}), O(i ? "change.applied" : "change.same", { version: r })]
+	}), C(A, {
 		to: {
 			page: "versions",
 			version: String(r)
 		},
-		children: k("change.review")
+		children: O("change.review")
 	})] });
 }
 function dl() {
 	let e = G(), t = e.applied.value;
-	return t?.keys.length ? w(b, {
-		title: k("key.title"),
+	return t?.keys.length ? C(b, {
+		title: O("key.title"),
 		onClose: () => e.applied.value = {
 			...t,
 			keys: []
 		},
-		children: [w("p", { children: k("key.once") }), t.keys.map(({ name: e, key: t }) => w("div", {
+		children: [C("p", { children: O("key.once") }), t.keys.map(({ name: e, key: t }) => C("div", {
 			class: "labelled",
-			children: [w("b", { children: e }), w(rc, {
+			children: [C("b", { children: e }), C(rc, {
 				text: t,
 				label: e
 			})]
@@ -778,66 +782,66 @@ function dl() {
 	}) : null;
 }
 function eu({ entry: e }) {
-	let t = G(), { section: n, name: r, base: i, values: a, conflicts: o } = e, s = cs(e), c = (e) => n === "flow" ? k("words.steps") : al({
+	let t = G(), { section: n, name: r, base: i, values: a, conflicts: o } = e, s = cs(e), c = (e) => n === "flow" ? O("words.steps") : al({
 		section: n,
 		path: e,
-		from: F(i, e),
-		to: F(a, e),
+		from: P(i, e),
+		to: P(a, e),
 		only: i ? void 0 : "new"
 	});
-	return w("div", {
+	return C("div", {
 		class: "entry",
 		children: [
-			w("div", {
+			C("div", {
 				class: "row",
-				children: [w("h3", {
+				children: [C("h3", {
 					class: "grow",
-					children: w(j, {
+					children: C(A, {
 						to: r ? {
 							section: n,
 							name: r
 						} : { section: n },
-						children: k(`words.entry.${a ? i ? "changed" : "added" : "removed"}`, { entry: s })
+						children: O(`words.entry.${a ? i ? "changed" : "added" : "removed"}`, { entry: s })
 					})
-				}), w(_, {
+				}), C(_, {
 					bare: !0,
 					small: !0,
 					icon: l,
-					iconLabel: k("change.undo", { entry: s }),
+					iconLabel: O("change.undo", { entry: s }),
 					onClick: () => t.revert(e, [])
 				})]
 			}),
-			w("ul", {
+			C("ul", {
 				class: "admin-words",
-				children: to(e).map((e) => w("li", { children: c(e) }, R(e)))
+				children: to(e).map((e) => C("li", { children: c(e) }, L(e)))
 			}),
-			o.map((t) => w(tu, {
+			o.map((t) => C(tu, {
 				entry: e,
 				path: t
-			}, R(t)))
+			}, L(t)))
 		]
 	});
 }
 function tu({ entry: e, path: t }) {
-	let n = G(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = ui(W(r), t), c = (e, n) => o ? `${k(e)}: ${q(s, F(n, t))}` : k(e), l = o ? us(r, t) : cs(e);
-	return w(O, {
+	let n = G(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = ui(W(r), t), c = (e, n) => o ? `${O(e)}: ${q(s, P(n, t))}` : O(e), l = o ? us(r, t) : cs(e);
+	return C(D, {
 		kind: "error",
 		children: [
-			w("p", { children: k(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
-			r === "flow" && i && w("textarea", {
+			C("p", { children: O(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
+			r === "flow" && i && C("textarea", {
 				class: "field",
 				readOnly: !0,
 				rows: 6,
-				"aria-label": k("conflict.theirText"),
+				"aria-label": O("conflict.theirText"),
 				value: String(i.toml)
 			}),
-			w("div", {
+			C("div", {
 				class: "choices-of-conflict",
-				children: [w(_, {
+				children: [C(_, {
 					small: !0,
 					onClick: () => n.keep(e, t),
 					children: c("conflict.mine", a)
-				}), w(_, {
+				}), C(_, {
 					small: !0,
 					onClick: () => n.revert(e, t),
 					children: c("conflict.theirs", i)
@@ -849,12 +853,12 @@ function tu({ entry: e, path: t }) {
 function nu(e) {
 	let { outcome: t, problem: n } = e.check.value ?? {};
 	if (e.applying.value !== "no") return {
-		Icon: an,
-		text: k(`change.${e.applying.value}`)
+		Icon: on,
+		text: O(`change.${e.applying.value}`)
 	};
 	if (!e.isChecked.value) return {
-		Icon: an,
-		text: k("change.checking")
+		Icon: on,
+		text: O("change.checking")
 	};
 	if (n) return {
 		Icon: g,
@@ -862,61 +866,61 @@ function nu(e) {
 	};
 	if (e.hasConflicts.value) return {
 		Icon: g,
-		text: k("change.conflicts")
+		text: O("change.conflicts")
 	};
 	let r = t?.errors.length ?? 0, i = t ? t.warnings.length + t.retention.length + Number(t.removes_own_access) : 0;
 	return r > 0 ? {
 		Icon: g,
-		text: k("change.errors", { count: r })
+		text: O("change.errors", { count: r })
 	} : {
 		Icon: te,
-		text: i > 0 ? k("change.warnings", { count: i }) : k("change.valid"),
+		text: i > 0 ? O("change.warnings", { count: i }) : O("change.valid"),
 		isValid: !0
 	};
 }
 function ru({ draft: e }) {
 	let { Icon: t, text: n, isValid: r } = nu(e), i = m(!1), a = e.check.value?.outcome?.diff, o = e.applyProblem.value;
-	return w("form", {
+	return C("form", {
 		onSubmit: (t) => {
 			t.preventDefault(), r && !U.value && e.apply();
 		},
 		children: [
-			w("p", {
+			C("p", {
 				class: "verdict soft",
 				role: "status",
-				children: [w(t, { size: "small" }), n]
+				children: [C(t, { size: "small" }), n]
 			}),
-			U.value ? w(O, { children: k("readOnly") }) : w(iu, { note: e.note }),
-			w(dn, { text: o ? J(o.details) : "" }),
-			w("div", {
+			U.value ? C(D, { children: O("readOnly") }) : C(iu, { note: e.note }),
+			C(er, { text: o ? J(o.details) : "" }),
+			C("div", {
 				class: "row wrap",
-				children: [U.value ? a && r && w(nc, {
+				children: [U.value ? a && r && C(nc, {
 					text: nl(a),
-					label: k("change.diff")
-				}) : w(_, {
+					label: O("change.diff")
+				}) : C(_, {
 					type: "submit",
 					primary: !0,
 					disabled: !r,
-					children: k("change.apply", { version: H.value + 1 })
-				}), w(_, {
+					children: O("change.apply", { version: H.value + 1 })
+				}), C(_, {
 					disabled: e.applying.value !== "no",
 					onClick: () => {
 						i.value && e.discard(), i.value = !0;
 					},
 					onBlur: () => i.value = !1,
-					children: k(i.value ? "change.discardAll" : "change.discard")
+					children: O(i.value ? "change.discardAll" : "change.discard")
 				})]
 			})
 		]
 	});
 }
 function iu({ note: e }) {
-	return ia.value < 3 ? null : w("label", {
+	return ia.value < 3 ? null : C("label", {
 		class: "labelled",
-		children: [w("span", {
+		children: [C("span", {
 			class: "soft small-text",
-			children: k("change.note")
-		}), w("input", {
+			children: O("change.note")
+		}), C("input", {
 			class: "field",
 			dir: "auto",
 			maxLength: cl,
@@ -928,12 +932,12 @@ function iu({ note: e }) {
 // src/admin/parts/Loaded.tsx
 function X({ resource: e, children: t }) {
 	let [n, r] = [e.data.value, e.problem.value];
-	return r ? w(O, {
+	return r ? C(D, {
 		kind: "error",
 		children: J(r.details)
-	}) : n === null ? w("p", {
+	}) : n === null ? C("p", {
 		class: "soft",
-		children: k("loading")
+		children: O("loading")
 	}) : t(n);
 }
 // src/admin/parts/Pager.tsx
@@ -945,27 +949,27 @@ function au() {
 	};
 }
 function ou({ pages: { cursors: e }, next: t }) {
-	return !t && e.value.length === 0 ? null : w("div", {
+	return !t && e.value.length === 0 ? null : C("div", {
 		class: "row",
 		children: [
-			w(_, {
+			C(_, {
 				small: !0,
 				"aria-disabled": e.value.length === 0,
 				onClick: () => e.value = e.value.slice(0, -1),
-				children: k("list.previous")
+				children: O("list.previous")
 			}),
-			w("span", {
+			C("span", {
 				class: "soft",
 				role: "status",
-				children: k("list.page", { page: e.value.length + 1 })
+				children: O("list.page", { page: e.value.length + 1 })
 			}),
-			w(_, {
+			C(_, {
 				small: !0,
 				"aria-disabled": !t,
 				onClick: () => {
 					t && t !== e.value.at(-1) && (e.value = [...e.value, t]);
 				},
-				children: k("list.next")
+				children: O("list.next")
 			})
 		]
 	});
@@ -979,10 +983,10 @@ function su({ kind: e, version: t, onClose: n }) {
 		...o,
 		query: { dry_run: !0 },
 		body: { version: r }
-	})), String(a)), c = m(""), { busy: l, error: f, run: p } = E(J), h = s.data.value, g = async () => {
+	})), String(a)), c = m(""), { busy: l, error: f, run: p } = T(J), h = s.data.value, g = async () => {
 		let e = {
 			...o.header,
-			"Idempotency-Key": dt()
+			"Idempotency-Key": en()
 		}, t = {
 			version: r,
 			note: c.value.trim() || void 0
@@ -991,36 +995,36 @@ function su({ kind: e, version: t, onClose: n }) {
 			header: e,
 			body: t
 		}));
-		aa(a.version), n(), ar({
+		aa(a.version), n(), or({
 			page: "versions",
 			version: String(a.version)
 		});
 	};
-	return w(b, {
-		title: k(`restore.${e}`, { version: r }),
-		action: U.value ? void 0 : k("change.apply", { version: a + 1 }),
+	return C(b, {
+		title: O(`restore.${e}`, { version: r }),
+		action: U.value ? void 0 : O("change.apply", { version: a + 1 }),
 		disabled: l.value || !h || h.errors.length > 0 || h.version === a,
 		error: f.value,
 		onSubmit: () => void p(g),
 		onClose: n,
 		children: [
-			e === "rollback" && w("p", {
+			e === "rollback" && C("p", {
 				class: "soft",
-				children: k("restore.explain")
+				children: O("restore.explain")
 			}),
-			w(X, {
+			C(X, {
 				resource: s,
-				children: (e) => w(u, { children: [
-					e.version === a && !e.errors.length && w("p", { children: k("change.same", { version: a }) }),
-					w(sl, {
+				children: (e) => C(u, { children: [
+					e.version === a && !e.errors.length && C("p", { children: O("change.same", { version: a }) }),
+					C(sl, {
 						changes: e.changes,
 						count: e.change_count
 					}),
-					w(rl, { diff: e.diff }),
-					w(lc, { outcome: e })
+					C(rl, { diff: e.diff }),
+					C(lc, { outcome: e })
 				] })
 			}),
-			U.value ? w(O, { children: k("readOnly") }) : w(iu, { note: c })
+			U.value ? C(D, { children: O("readOnly") }) : C(iu, { note: c })
 		]
 	});
 }
@@ -1038,91 +1042,91 @@ var cu = (e) => d("GET /v1/admin/config/versions/{version}", {
 ];
 function uu(e) {
 	let t = lu.find((t) => t === e);
-	return t ? k(`source.${t}`) : e;
+	return t ? O(`source.${t}`) : e;
 }
 var du = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${ss("key")} `);
 function ed() {
 	let e = au(), { cursor: t } = e, n = y(() => d("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", H.value);
-	return w(A, {
-		title: k("page.versions"),
-		children: [w(X, {
+	return C(k, {
+		title: O("page.versions"),
+		children: [C(X, {
 			resource: n,
-			children: ({ versions: e }) => w("table", {
+			children: ({ versions: e }) => C("table", {
 				class: "admin-table",
-				children: [w("thead", { children: w("tr", { children: [
+				children: [C("thead", { children: C("tr", { children: [
 					"version",
 					"time",
 					"author",
 					"source",
 					"note"
-				].map((e) => w("th", { children: k(`versions.${e}`) }, e)) }) }), w("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => w("tr", { children: [
-					w("td", { children: [
-						w(j, {
+				].map((e) => C("th", { children: O(`versions.${e}`) }, e)) }) }), C("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => C("tr", { children: [
+					C("td", { children: [
+						C(A, {
 							to: {
 								page: "versions",
 								version: String(e)
 							},
-							children: k("versions.number", { version: e })
+							children: O("versions.number", { version: e })
 						}),
 						" ",
-						e === H.value && w("span", {
+						e === H.value && C("span", {
 							class: "chip",
-							children: k("versions.active")
+							children: O("versions.active")
 						})
 					] }),
-					w("td", { children: t && S(t) }),
-					w("td", { children: du(n) }),
-					w("td", { children: uu(r) }),
-					w("td", {
+					C("td", { children: t && ue(t) }),
+					C("td", { children: du(n) }),
+					C("td", { children: uu(r) }),
+					C("td", {
 						dir: "auto",
 						children: i
 					})
 				] }, e)) })]
 			})
-		}), w(ou, {
+		}), C(ou, {
 			pages: e,
 			next: n.data.value?.cursor
 		})]
 	});
 }
 function td({ version: e }) {
-	let t = y(() => cu(e), String(e)), n = m(!1), r = e === H.value, i = r ? e - 1 : e, a = t.data.value && i > 0 && w(_, {
+	let t = y(() => cu(e), String(e)), n = m(!1), r = e === H.value, i = r ? e - 1 : e, a = t.data.value && i > 0 && C(_, {
 		small: !0,
-		icon: sn,
+		icon: cn,
 		onClick: () => n.value = !0,
-		children: k("restore.rollback", { version: i })
+		children: O("restore.rollback", { version: i })
 	});
-	return w(A, {
-		title: k("versions.number", { version: e }),
-		parent: w(j, {
+	return C(k, {
+		title: O("versions.number", { version: e }),
+		parent: C(A, {
 			to: { page: "versions" },
-			children: k("page.versions")
+			children: O("page.versions")
 		}),
 		actions: a,
-		children: [w(X, {
+		children: [C(X, {
 			resource: t,
-			children: (e) => w(u, { children: [
-				w("p", {
+			children: (e) => C(u, { children: [
+				C("p", {
 					class: "soft",
 					children: [
-						r && k("versions.active"),
-						e.time && et(e.time),
+						r && O("versions.active"),
+						e.time && tt(e.time),
 						du(e.author),
 						uu(e.source)
 					].filter(Boolean).join(" · ")
 				}),
-				e.note && w("p", {
+				e.note && C("p", {
 					dir: "auto",
 					children: e.note
 				}),
-				w(nd, { detail: e }),
-				w(sl, {
+				C(nd, { detail: e }),
+				C(sl, {
 					changes: e.changes,
 					count: e.change_count
 				}),
-				w(rl, { diff: e.diff })
+				C(rl, { diff: e.diff })
 			] })
-		}), n.value && w(su, {
+		}), n.value && C(su, {
 			kind: "rollback",
 			version: i,
 			onClose: () => n.value = !1
@@ -1131,27 +1135,27 @@ function td({ version: e }) {
 }
 function nd({ detail: { version: e, overwritten: t } }) {
 	let n = m(!1);
-	return t?.changes.length ? w(O, {
+	return t?.changes.length ? C(D, {
 		kind: "warning",
-		children: [w("div", {
+		children: [C("div", {
 			class: "admin-rows",
 			children: [
-				w("p", { children: k("restore.overwritten", {
+				C("p", { children: O("restore.overwritten", {
 					version: e,
 					versions: t.versions.map((e) => e.version).join(", "),
 					count: t.versions.length
 				}) }),
-				w(sl, {
+				C(sl, {
 					changes: t.changes,
 					count: t.change_count
 				}),
-				w(_, {
+				C(_, {
 					small: !0,
 					onClick: () => n.value = !0,
-					children: k("restore.reapply")
+					children: O("restore.reapply")
 				})
 			]
-		}), n.value && w(su, {
+		}), n.value && C(su, {
 			kind: "reapply",
 			version: e,
 			onClose: () => n.value = !1
@@ -1192,27 +1196,27 @@ function ad(e, t, n) {
 var od = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
 function Z({ schema: e, base: t, onChange: n }, r) {
 	let i = di(e);
-	L(r, N(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
+	I(r, M(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
 }
 function sd({ checked: e, onToggle: t, children: n }) {
-	return w("label", {
+	return C("label", {
 		class: "admin-check",
-		children: [w("input", {
+		children: [C("input", {
 			type: "checkbox",
 			checked: e,
 			onChange: t
-		}), w("span", {
+		}), C("span", {
 			dir: "auto",
 			children: n
 		})]
 	});
 }
 function cd({ label: e, onRemove: t }) {
-	return w(_, {
+	return C(_, {
 		bare: !0,
 		small: !0,
 		icon: l,
-		iconLabel: k("form.removeLabel", { label: e }),
+		iconLabel: O("form.removeLabel", { label: e }),
 		onClick: ({ currentTarget: e }) => {
 			let n = e.closest(".admin-field");
 			t(), requestAnimationFrame(() => {
@@ -1222,10 +1226,10 @@ function cd({ label: e, onRemove: t }) {
 	});
 }
 function ld(e) {
-	let { schema: t, path: n, value: r } = e, i = N(r ?? di(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
-	return w("div", {
+	let { schema: t, path: n, value: r } = e, i = M(r ?? di(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
+	return C("div", {
 		class: "admin-checks",
-		children: ii(z(t)).map((t) => w(sd, {
+		children: ai(R(t)).map((t) => C(sd, {
 			checked: i.includes(t),
 			onToggle: () => Z(e, od(i, t)),
 			children: ds(t) + a(t)
@@ -1233,26 +1237,26 @@ function ld(e) {
 	});
 }
 function ud(e) {
-	let { schema: t, path: n, value: r, label: i } = e, a = N(r ?? di(t)), o = m(a), s = (e) => e.filter((e) => e !== ""), c = L(s(o.value), a) ? o.value : a, l = (t) => {
+	let { schema: t, path: n, value: r, label: i } = e, a = M(r ?? di(t)), o = m(a), s = (e) => e.filter((e) => e !== ""), c = I(s(o.value), a) ? o.value : a, l = (t) => {
 		o.value = t, Z(e, s(t));
 	};
-	return w("div", {
+	return C("div", {
 		class: "admin-rows",
-		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => w("div", {
+		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => C("div", {
 			class: "row",
-			children: [w(lm, {
-				schema: z(t),
+			children: [C(cm, {
+				schema: R(t),
 				path: [...n, String(r + 1)],
 				value: e,
 				base: void 0,
 				label: i,
 				required: !1,
-				input: { "aria-label": k("form.item", {
+				input: { "aria-label": O("form.item", {
 					label: i,
 					number: r + 1
 				}) },
 				onChange: (e) => l(c.toSpliced(r, 1, e ?? ""))
-			}), e !== "" && w(cd, {
+			}), e !== "" && C(cd, {
 				label: String(e),
 				onRemove: () => l(c.toSpliced(r, 1))
 			})]
@@ -1260,114 +1264,114 @@ function ud(e) {
 	});
 }
 function dd({ schema: e, path: t, value: n, base: r, label: i, onChange: a }) {
-	let o = z(e), s = o["x-kind"] === "table", c = m(""), l = c.value.trim(), u = (e, t) => {
-		let i = I(n, e, t);
-		a(ti(i) && !L(r, {}) ? void 0 : i);
-	}, d = l !== "" && P(n, l) === void 0, f = () => {
+	let o = R(e), s = o["x-kind"] === "table", c = m(""), l = c.value.trim(), u = (e, t) => {
+		let i = F(n, e, t);
+		a(ni(i) && !I(r, {}) ? void 0 : i);
+	}, d = l !== "" && N(n, l) === void 0, f = () => {
 		d && (u(l, s ? {} : ""), c.value = "");
 	};
-	return w("div", {
+	return C("div", {
 		class: "admin-rows",
-		children: [Object.entries(cr(n)).map(([e, n]) => {
+		children: [Object.entries(lr(n)).map(([e, n]) => {
 			let i = {
 				schema: o,
 				path: [...t, e],
 				value: n,
-				base: P(r, e)
+				base: N(r, e)
 			};
-			return s ? w(tf, {
+			return s ? C(tf, {
 				title: e,
 				onRemove: () => u(e, void 0),
-				children: w(nh, {
+				children: C(th, {
 					...i,
 					onChange: (t) => u(e, t)
 				})
-			}, e) : w("div", {
+			}, e) : C("div", {
 				class: "row",
 				children: [
-					w("span", {
+					C("span", {
 						class: "map-key",
 						dir: "auto",
 						children: e
 					}),
-					w(lm, {
+					C(cm, {
 						...i,
 						label: e,
 						required: !0,
 						input: { "aria-label": e },
 						onChange: (t) => u(e, t ?? "")
 					}),
-					w(cd, {
+					C(cd, {
 						label: e,
 						onRemove: () => u(e, void 0)
 					})
 				]
 			}, e);
-		}), w("div", {
+		}), C("div", {
 			class: "row",
-			children: [w("input", {
+			children: [C("input", {
 				class: "field",
 				dir: "auto",
-				"aria-label": k("form.newName", { label: i }),
+				"aria-label": O("form.newName", { label: i }),
 				value: c.value,
 				onInput: ({ currentTarget: e }) => c.value = e.value,
 				onKeyDown: ({ key: e }) => e === "Enter" && f()
-			}), w(_, {
-				icon: ot,
-				"aria-label": k("form.addTo", { label: i }),
+			}), C(_, {
+				icon: st,
+				"aria-label": O("form.addTo", { label: i }),
 				onClick: f,
-				children: k("form.add")
+				children: O("form.add")
 			})]
 		})]
 	});
 }
 function ef(e) {
-	let { schema: t, path: n, value: r, base: i, label: a } = e, o = N(r), s = (e) => o.toSpliced(e - 1, 2, ...o.slice(e - 1, e + 1).reverse());
-	return w("div", {
+	let { schema: t, path: n, value: r, base: i, label: a } = e, o = M(r), s = (e) => o.toSpliced(e - 1, 2, ...o.slice(e - 1, e + 1).reverse());
+	return C("div", {
 		class: "admin-rows",
-		children: [o.map((r, c) => w(tf, {
-			title: k("form.item", {
+		children: [o.map((r, c) => C(tf, {
+			title: O("form.item", {
 				label: a,
 				number: c + 1
 			}),
 			onRemove: () => Z(e, o.toSpliced(c, 1)),
 			onMoveUp: c > 0 ? () => Z(e, s(c)) : void 0,
-			children: w(nh, {
-				schema: z(t),
+			children: C(th, {
+				schema: R(t),
 				path: [...n, String(c + 1)],
 				value: r,
-				base: N(i)[c],
+				base: M(i)[c],
 				onChange: (t) => Z(e, o.with(c, t))
 			})
-		}, c)), o.length < (t.maxItems ?? 1e400) && w(_, {
-			icon: ot,
-			"aria-label": k("form.addTo", { label: a }),
+		}, c)), o.length < (t.maxItems ?? 1e400) && C(_, {
+			icon: st,
+			"aria-label": O("form.addTo", { label: a }),
 			onClick: () => Z(e, [...o, {}]),
-			children: k("form.add")
+			children: O("form.add")
 		})]
 	});
 }
 function tf({ title: e, onRemove: t, onMoveUp: n, children: r }) {
-	return w("div", {
+	return C("div", {
 		class: "admin-item",
 		role: "group",
 		"aria-label": e,
-		children: [w("div", {
+		children: [C("div", {
 			class: "row",
 			children: [
-				w("b", {
+				C("b", {
 					class: "grow cut",
 					dir: "auto",
 					children: e
 				}),
-				n && w(_, {
+				n && C(_, {
 					bare: !0,
 					small: !0,
 					icon: i,
-					iconLabel: k("form.moveUp", { label: e }),
+					iconLabel: O("form.moveUp", { label: e }),
 					onClick: n
 				}),
-				w(cd, {
+				C(cd, {
 					label: e,
 					onRemove: t
 				})
@@ -1376,57 +1380,57 @@ function tf({ title: e, onRemove: t, onMoveUp: n, children: r }) {
 	});
 }
 function nf({ schema: e, value: t, label: n, input: i, onChange: a }) {
-	let o = M(t) ? t : I({}, "", t), s = m([]), c = [...new Set([...s.value, ...Object.keys(o)])].filter(Boolean).sort(), l = (e, t) => {
-		let n = I(o, e, t || void 0);
+	let o = j(t) ? t : F({}, "", t), s = m([]), c = [...new Set([...s.value, ...Object.keys(o)])].filter(Boolean).sort(), l = (e, t) => {
+		let n = F(o, e, t || void 0);
 		a(Object.keys(n).some(Boolean) ? n : n[""]);
-	}, u = (e, t) => w("textarea", {
+	}, u = (e, t) => C("textarea", {
 		...t,
 		class: "field",
 		rows: 2,
 		dir: "auto",
-		value: String(P(o, e) ?? ""),
+		value: String(N(o, e) ?? ""),
 		onInput: ({ currentTarget: t }) => {
 			s.value = c, l(e, t.value);
 		}
 	});
-	return w("div", {
+	return C("div", {
 		class: "admin-rows",
 		children: [
 			u("", {
 				...i,
 				placeholder: typeof e.default == "string" ? e.default : ""
 			}),
-			c.map((e) => w("div", {
+			c.map((e) => C("div", {
 				class: "row",
-				children: [w("span", {
+				children: [C("span", {
 					class: "map-key",
-					children: er(e)
+					children: tr(e)
 				}), u(e, {
 					lang: e,
-					"aria-label": k("form.translation", {
+					"aria-label": O("form.translation", {
 						label: n,
-						language: er(e)
+						language: tr(e)
 					})
 				})]
 			}, e)),
-			w("select", {
+			C("select", {
 				class: "field fit quiet",
-				"aria-label": k("form.translateLabel", { label: n }),
+				"aria-label": O("form.translateLabel", { label: n }),
 				value: "",
 				onChange: ({ currentTarget: e }) => s.value = [...c, e.value],
-				children: [w("option", {
+				children: [C("option", {
 					value: "",
-					children: k("form.translate")
-				}), r.filter((e) => !c.includes(e)).map((e) => w("option", {
+					children: O("form.translate")
+				}), r.filter((e) => !c.includes(e)).map((e) => C("option", {
 					value: e,
-					children: er(e)
+					children: tr(e)
 				}, e))]
 			})
 		]
 	});
 }
 // src/admin/form/week.ts
-var rf = [
+var Q = [
 	"mon",
 	"tue",
 	"wed",
@@ -1434,13 +1438,13 @@ var rf = [
 	"fri",
 	"sat",
 	"sun"
-], af = `(${rf.join("|")})`, of = RegExp(`^${af}(?:-${af})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
-function sf(e) {
-	let t = rf.map(() => []);
+], rf = `(${Q.join("|")})`, af = RegExp(`^${rf}(?:-${rf})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
+function of(e) {
+	let t = Q.map(() => []);
 	for (let n of e) {
-		let e = of.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
+		let e = af.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
 		if (!e) return;
-		let [, r = "", i = r, a = "", o = ""] = e, s = rf.indexOf(r), c = (rf.indexOf(i) - s + 7) % 7 + 1;
+		let [, r = "", i = r, a = "", o = ""] = e, s = Q.indexOf(r), c = (Q.indexOf(i) - s + 7) % 7 + 1;
 		for (let e = s; e < s + c; e += 1) t[e % 7]?.push({
 			from: a,
 			to: o === "24:00" ? "00:00" : o
@@ -1448,54 +1452,54 @@ function sf(e) {
 	}
 	return t;
 }
-function cf(e) {
+function sf(e) {
 	let t = e.map((e) => e.map(({ from: e, to: t }) => `${e}-${t === "00:00" ? "24:00" : t}`));
 	return t.flatMap((e, n) => {
 		let r = (n) => t[n]?.join() === e.join();
 		if (r(n - 1)) return [];
 		let i = n;
 		for (; r(i + 1);) i += 1;
-		return e.map((e) => `${rf[n]}${i > n ? `-${rf[i]}` : ""} ${e}`);
+		return e.map((e) => `${Q[n]}${i > n ? `-${Q[i]}` : ""} ${e}`);
 	});
 }
 // src/admin/form/Hours.tsx
-var lf = {
+var cf = {
 	from: "09:00",
 	to: "17:00"
-}, uf = (e) => new Intl.DateTimeFormat(lt.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
-function df(e) {
-	let n = sf(N(e.value).map(String)), r = t(() => n !== void 0, []);
-	if (!n || !r) return w(ud, { ...e });
-	let i = (t) => Z(e, cf(t));
-	return w("div", {
+}, lf = (e) => new Intl.DateTimeFormat(ut.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
+function uf(e) {
+	let n = of(M(e.value).map(String)), r = t(() => n !== void 0, []);
+	if (!n || !r) return C(ud, { ...e });
+	let i = (t) => Z(e, sf(t));
+	return C("div", {
 		class: "admin-week",
-		children: [n.map((e, t) => w(ep, {
-			name: uf(t),
+		children: [n.map((e, t) => C(df, {
+			name: lf(t),
 			ranges: e,
 			onChange: (e) => i(n.with(t, e))
-		}, t)), w("div", {
+		}, t)), C("div", {
 			class: "row wrap",
-			children: [w(_, {
+			children: [C(_, {
 				small: !0,
 				icon: ie,
 				onClick: () => i(n.map((e, t) => t < 5 ? n[0] ?? [] : e)),
-				children: k("hours.copy")
-			}), w(_, {
+				children: O("hours.copy")
+			}), C(_, {
 				small: !0,
 				onClick: () => i(n.map(() => [{
 					from: "00:00",
 					to: "00:00"
 				}])),
-				children: k("hours.always")
+				children: O("hours.always")
 			})]
 		})]
 	});
 }
-function ep({ name: e, ranges: t, onChange: n }) {
-	let r = (r, i, a) => w("input", {
+function df({ name: e, ranges: t, onChange: n }) {
+	let r = (r, i, a) => C("input", {
 		type: "time",
 		class: "field fit",
-		"aria-label": k(`hours.${a}`, { day: i === 0 ? e : `${e} ${i + 1}` }),
+		"aria-label": O(`hours.${a}`, { day: i === 0 ? e : `${e} ${i + 1}` }),
 		value: r[a],
 		onInput: ({ currentTarget: e }) => n(t.with(i, {
 			...r,
@@ -1505,173 +1509,173 @@ function ep({ name: e, ranges: t, onChange: n }) {
 		from: t.at(-1)?.to ?? "",
 		to: ""
 	};
-	return w("div", {
+	return C("div", {
 		class: "day",
-		children: [w(sd, {
+		children: [C(sd, {
 			checked: t.length > 0,
-			onToggle: () => n(t.length > 0 ? [] : [lf]),
+			onToggle: () => n(t.length > 0 ? [] : [cf]),
 			children: e
-		}), w("div", {
+		}), C("div", {
 			class: "admin-rows",
-			children: [t.length === 0 && w("span", {
+			children: [t.length === 0 && C("span", {
 				class: "soft closed",
-				children: k("hours.closed")
-			}), t.map((a, o) => w("div", {
+				children: O("hours.closed")
+			}), t.map((a, o) => C("div", {
 				class: "row wrap",
 				children: [
 					r(a, o, "from"),
 					"–",
 					r(a, o, "to"),
-					o === 0 ? w(_, {
+					o === 0 ? C(_, {
 						bare: !0,
 						small: !0,
-						icon: ot,
-						iconLabel: k("hours.add", { day: e }),
+						icon: st,
+						iconLabel: O("hours.add", { day: e }),
 						onClick: () => n([...t, i])
-					}) : w(cd, {
+					}) : C(cd, {
 						label: `${e} ${o + 1}`,
 						onRemove: () => n(t.toSpliced(o, 1))
 					}),
-					a.to && a.to <= a.from && w("span", {
+					a.to && a.to <= a.from && C("span", {
 						class: "soft small-text",
-						children: k(a.to === "00:00" ? "hours.midnight" : "hours.nextDay")
+						children: O(a.to === "00:00" ? "hours.midnight" : "hours.nextDay")
 					})
 				]
 			}, o))]
 		})]
 	});
 }
-function tp(e) {
-	let t = N(e.value).map(String), n = m(""), r = () => {
+function ep(e) {
+	let t = M(e.value).map(String), n = m(""), r = () => {
 		n.value && Z(e, [...new Set([...t, n.value])].sort()), n.value = "";
 	};
-	return w("div", {
+	return C("div", {
 		class: "admin-rows",
-		children: [w("ul", {
+		children: [C("ul", {
 			class: "admin-checks",
-			children: t.map((n) => w("li", {
+			children: t.map((n) => C("li", {
 				class: "chip",
-				children: [n, w(cd, {
+				children: [n, C(cd, {
 					label: n,
 					onRemove: () => Z(e, t.toSpliced(t.indexOf(n), 1))
 				})]
 			}, n))
-		}), w("div", {
+		}), C("div", {
 			class: "row",
-			children: [w("input", {
+			children: [C("input", {
 				type: "date",
 				class: "field fit",
-				"aria-label": k("hours.date"),
+				"aria-label": O("hours.date"),
 				value: n.value,
 				onInput: ({ currentTarget: e }) => n.value = e.value,
 				onKeyDown: ({ key: e }) => e === "Enter" && r()
-			}), w(_, {
-				icon: ot,
-				"aria-label": k("form.addTo", { label: e.label }),
+			}), C(_, {
+				icon: st,
+				"aria-label": O("form.addTo", { label: e.label }),
 				onClick: r,
-				children: k("form.add")
+				children: O("form.add")
 			})]
 		})]
 	});
 }
 // src/admin/parts/SearchField.tsx
-var np = 200;
-function rp({ label: e, onSearch: t }) {
+var tp = 200;
+function np({ label: e, onSearch: t }) {
 	let n = x(void 0);
-	return T(() => () => clearTimeout(n.current), []), w("input", {
+	return w(() => () => clearTimeout(n.current), []), C("input", {
 		type: "search",
 		class: "field",
 		dir: "auto",
 		"aria-label": e,
 		placeholder: e,
 		onInput: ({ currentTarget: { value: e } }) => {
-			clearTimeout(n.current), n.current = setTimeout(() => t(e.trim()), np);
+			clearTimeout(n.current), n.current = setTimeout(() => t(e.trim()), tp);
 		}
 	});
 }
 // src/admin/form/References.tsx
-var ip = 20, ap = [
+var rp = 20, ip = [
 	1,
 	2,
 	3,
 	4,
 	5
 ];
-function op(e, t) {
+function ap(e, t) {
 	let n = t?.title ?? t?.nick;
 	return {
 		name: e,
-		label: n === void 0 ? e : rt(String(n)) === e ? String(n) : `${n} (${e})`
+		label: n === void 0 ? e : it(String(n)) === e ? String(n) : `${n} (${e})`
 	};
 }
-function sp(e, n, r) {
+function op(e, n, r) {
 	let i = G(), a = m(""), o = y(() => la(e, {
 		q: a.peek(),
-		limit: ip
+		limit: rp
 	}), e, `${H} ${a}`), s = t(() => n, []), { entries: c = [], built_in: l = [], total: d = 0 } = o.data.value ?? {}, f = i.entries.value.filter((t) => t.section === e), p = [
-		...l.map((e) => op(e)),
-		...c.map(({ name: e, values: t }) => op(e, t)),
-		...f.map(({ name: e, values: t }) => op(e, t))
+		...l.map((e) => ap(e)),
+		...c.map(({ name: e, values: t }) => ap(e, t)),
+		...f.map(({ name: e, values: t }) => ap(e, t))
 	].filter(({ name: e }) => !f.some((t) => t.name === e && !t.values)), h = new Map(p.map((e) => [e.name, e])), g = [...new Set([
 		...s,
 		...h.keys(),
 		...n
-	])].map((e) => h.get(e) ?? op(e));
+	])].map((e) => h.get(e) ?? ap(e));
 	return {
 		options: g,
-		search: w(u, { children: [
-			(d > ip || a.value) && w(u, { children: [w(rp, {
-				label: k("reference.search", { label: r }),
+		search: C(u, { children: [
+			(d > rp || a.value) && C(u, { children: [C(np, {
+				label: O("reference.search", { label: r }),
 				onSearch: (e) => a.value = e
-			}), w("span", {
+			}), C("span", {
 				class: "soft small-text",
 				role: "status",
-				children: k("reference.found", {
+				children: O("reference.found", {
 					shown: c.length,
 					count: d
 				})
 			})] }),
-			o.data.value && g.length === 0 && !a.value && w("p", {
+			o.data.value && g.length === 0 && !a.value && C("p", {
 				class: "soft",
 				children: [
-					k("reference.none"),
+					O("reference.none"),
 					" ",
-					w(j, {
+					C(A, {
 						to: { section: e },
 						children: K(e)
 					})
 				]
 			}),
-			w(dn, { text: o.problem.value ? J(o.problem.value.details) : "" })
+			C(er, { text: o.problem.value ? J(o.problem.value.details) : "" })
 		] })
 	};
 }
-function cp({ schema: e, value: t, label: n, required: r, input: i, onChange: a }) {
-	let { options: o, search: s } = sp(e["x-section"] ?? "", N(t).map(String), n);
-	return w("div", {
+function sp({ schema: e, value: t, label: n, required: r, input: i, onChange: a }) {
+	let { options: o, search: s } = op(e["x-section"] ?? "", M(t).map(String), n);
+	return C("div", {
 		class: "admin-rows",
-		children: [w("select", {
+		children: [C("select", {
 			...i,
 			class: "field",
 			value: String(t ?? ""),
 			onChange: ({ currentTarget: e }) => a(e.value || void 0),
-			children: [w("option", {
+			children: [C("option", {
 				value: "",
-				children: k(r ? "form.choose" : "form.none")
-			}), o.map(({ name: e, label: t }) => w("option", {
+				children: O(r ? "form.choose" : "form.none")
+			}), o.map(({ name: e, label: t }) => C("option", {
 				value: e,
 				children: t
 			}, e))]
 		}), s]
 	});
 }
-function lp(e) {
-	let { schema: t, value: n, label: r } = e, i = N(n ?? di(t)).map(String), { options: a, search: o } = sp(z(t)["x-section"] ?? "", i, r);
-	return w("div", {
+function cp(e) {
+	let { schema: t, value: n, label: r } = e, i = M(n ?? di(t)).map(String), { options: a, search: o } = op(R(t)["x-section"] ?? "", i, r);
+	return C("div", {
 		class: "admin-rows",
-		children: [o, w("div", {
+		children: [o, C("div", {
 			class: "admin-checks",
-			children: a.map(({ name: t, label: n }) => w(sd, {
+			children: a.map(({ name: t, label: n }) => C(sd, {
 				checked: i.includes(t),
 				onToggle: () => Z(e, od(i, t)),
 				children: n
@@ -1679,29 +1683,29 @@ function lp(e) {
 		})]
 	});
 }
-function up({ value: e, base: t, label: n, onChange: r }) {
-	let { options: i, search: a } = sp("skill", Object.keys(cr(e)), n), o = (n, i) => {
-		let a = I(e, n, i);
-		r(ti(a) && !L(t, {}) ? void 0 : a);
+function lp({ value: e, base: t, label: n, onChange: r }) {
+	let { options: i, search: a } = op("skill", Object.keys(lr(e)), n), o = (n, i) => {
+		let a = F(e, n, i);
+		r(ni(a) && !I(t, {}) ? void 0 : a);
 	};
-	return w("div", {
+	return C("div", {
 		class: "admin-rows",
 		children: [a, i.map(({ name: t, label: n }) => {
-			let r = P(e, t);
-			return w("div", {
+			let r = N(e, t);
+			return C("div", {
 				class: "row skill",
-				children: [w(sd, {
+				children: [C(sd, {
 					checked: r !== void 0,
 					onToggle: () => o(t, r === void 0 ? 1 : void 0),
 					children: n
-				}), r !== void 0 && w("select", {
+				}), r !== void 0 && C("select", {
 					class: "field fit",
-					"aria-label": k("skill.levelOf", { skill: n }),
+					"aria-label": O("skill.levelOf", { skill: n }),
 					value: String(Number(r)),
 					onChange: ({ currentTarget: e }) => o(t, Number(e.value)),
-					children: ap.map((e) => w("option", {
+					children: ip.map((e) => C("option", {
 						value: e,
-						children: k("skill.level", { level: e })
+						children: O("skill.level", { level: e })
 					}, e))
 				})]
 			}, t);
@@ -1709,7 +1713,7 @@ function up({ value: e, base: t, label: n, onChange: r }) {
 	});
 }
 // src/admin/form/Scalars.tsx
-var dp = [
+var up = [
 	"created",
 	"message",
 	"queued",
@@ -1720,8 +1724,8 @@ var dp = [
 	"concluded",
 	"note"
 ];
-function em({ schema: e, path: t, value: n, base: r, input: i, onChange: a }) {
-	let s = o(), c = e["x-kind"] === "integer", l = t[0] === "zone" ? Intl.supportedValuesOf("timeZone") : t[0] === "events" ? dp : [], d = {
+function dp({ schema: e, path: t, value: n, base: r, input: i, onChange: a }) {
+	let s = o(), c = e["x-kind"] === "integer", l = t[0] === "zone" ? Intl.supportedValuesOf("timeZone") : t[0] === "events" ? up : [], d = {
 		...i,
 		class: `field ${c ? "short" : ""}`,
 		dir: "auto",
@@ -1729,65 +1733,65 @@ function em({ schema: e, path: t, value: n, base: r, input: i, onChange: a }) {
 		placeholder: String(e.default ?? ""),
 		onInput: ({ currentTarget: { value: e } }) => a(c && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
 	};
-	return ["prompt", "text"].includes(t.at(-1) ?? "") || String(r).includes("\n") ? w("textarea", {
+	return ["prompt", "text"].includes(t.at(-1) ?? "") || String(r).includes("\n") ? C("textarea", {
 		rows: 4,
 		...d
-	}) : l.length === 0 ? w("input", {
+	}) : l.length === 0 ? C("input", {
 		autocomplete: "off",
 		...d
-	}) : w(u, { children: [w("input", {
+	}) : C(u, { children: [C("input", {
 		autocomplete: "off",
 		list: s,
 		...d
-	}), w("datalist", {
+	}), C("datalist", {
 		id: s,
-		children: l.map((e) => w("option", { value: e }, e))
+		children: l.map((e) => C("option", { value: e }, e))
 	})] });
 }
-function tm({ schema: e, value: t, base: n, input: r, onChange: i }) {
-	return e.default === void 0 ? w("select", {
+function em({ schema: e, value: t, base: n, input: r, onChange: i }) {
+	return e.default === void 0 ? C("select", {
 		...r,
 		class: "field",
-		value: t === void 0 ? "" : String(lr(t)),
-		onChange: ({ currentTarget: e }) => i(e.value ? lr(e.value) : void 0),
+		value: t === void 0 ? "" : String(ur(t)),
+		onChange: ({ currentTarget: e }) => i(e.value ? ur(e.value) : void 0),
 		children: [
-			w("option", {
+			C("option", {
 				value: "",
-				children: k("form.default")
+				children: O("form.default")
 			}),
-			w("option", {
+			C("option", {
 				value: "true",
-				children: k("value.yes")
+				children: O("value.yes")
 			}),
-			w("option", {
+			C("option", {
 				value: "false",
-				children: k("value.no")
+				children: O("value.no")
 			})
 		]
-	}) : w("input", {
+	}) : C("input", {
 		...r,
 		type: "checkbox",
-		checked: lr(t ?? e.default),
-		onChange: ({ currentTarget: { checked: t } }) => i(t === lr(n ?? e.default) ? n : t)
+		checked: ur(t ?? e.default),
+		onChange: ({ currentTarget: { checked: t } }) => i(t === ur(n ?? e.default) ? n : t)
 	});
 }
-function nm({ schema: e, value: t, base: n, required: r, input: i, onChange: a }) {
+function tm({ schema: e, value: t, base: n, required: r, input: i, onChange: a }) {
 	let o = (t) => String(t ?? e.default ?? "").trim().toLowerCase();
-	return w("select", {
+	return C("select", {
 		...i,
 		class: "field",
 		value: o(t),
 		onChange: ({ currentTarget: { value: e } }) => a(e === o(n) ? n : e || void 0),
-		children: [e.default === void 0 && w("option", {
+		children: [e.default === void 0 && C("option", {
 			value: "",
-			children: k(r ? "form.choose" : "form.default")
-		}), ii(e).map((e) => w("option", {
+			children: O(r ? "form.choose" : "form.default")
+		}), ai(e).map((e) => C("option", {
 			value: e,
 			children: ds(e)
 		}, e))]
 	});
 }
-function rm({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
+function nm({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
 	let o = ns(e["x-kind"]), s = is(e.default, o), c = m(null), l = is(n, o), u = /keep$|period$/.test(t.at(-1) ?? ""), { text: d, unit: f } = c.value && c.value.value === n ? c.value : {
 		text: String(l?.count ?? n ?? ""),
 		unit: (l ?? s)?.unit ?? o[u ? 0 : 2]
@@ -1798,9 +1802,9 @@ function rm({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
 			value: as(e, t, o)
 		}, a(c.value.value);
 	};
-	return w("div", {
+	return C("div", {
 		class: "row",
-		children: [w("input", {
+		children: [C("input", {
 			...i,
 			class: "field short",
 			inputMode: "decimal",
@@ -1808,32 +1812,32 @@ function rm({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
 			value: d,
 			placeholder: s?.unit === f ? String(s.count) : "",
 			onInput: ({ currentTarget: e }) => p(e.value, f)
-		}), w("select", {
+		}), C("select", {
 			class: "field fit",
-			"aria-label": k("form.unit", { label: r }),
+			"aria-label": O("form.unit", { label: r }),
 			value: f.symbol,
 			onChange: ({ currentTarget: e }) => p(d, o[e.selectedIndex] ?? f),
-			children: o.map(({ symbol: e, name: t }) => w("option", {
+			children: o.map(({ symbol: e, name: t }) => C("option", {
 				value: e,
 				children: ec(t, 5).find(({ type: e }) => e === "unit")?.value
 			}, e))
 		})]
 	});
 }
-function im(e) {
-	let { schema: t, value: n, base: r, onChange: i } = e, [a = ""] = ii(t.anyOf?.[1]), o = (e) => String(e).trim().toLowerCase() === a;
-	return w("div", {
+function rm(e) {
+	let { schema: t, value: n, base: r, onChange: i } = e, [a = ""] = ai(t.anyOf?.[1]), o = (e) => String(e).trim().toLowerCase() === a;
+	return C("div", {
 		class: "row wrap",
-		children: [w(rm, {
+		children: [C(nm, {
 			...e,
 			schema: {
 				...t.anyOf?.[0],
 				default: t.default
 			},
 			value: o(n) ? void 0 : n
-		}), w("label", {
+		}), C("label", {
 			class: "admin-check",
-			children: [w("input", {
+			children: [C("input", {
 				type: "checkbox",
 				checked: o(n),
 				onChange: ({ currentTarget: { checked: e } }) => i(e ? a : o(r) ? void 0 : r)
@@ -1842,37 +1846,37 @@ function im(e) {
 	});
 }
 // src/admin/form/Secrets.tsx
-var am = () => `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
-function om({ schema: e, path: t, value: n, base: r, label: i, required: a, input: o, onChange: s }) {
+var im = () => `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
+function am({ schema: e, path: t, value: n, base: r, label: i, required: a, input: o, onChange: s }) {
 	let c = x(null), l = m(!1), u = m(!1);
 	if (ne(() => {
 		l.value && c.current?.querySelector(".field")?.focus();
-	}, [l.value]), ur(n) && !l.value) {
+	}, [l.value]), dr(n) && !l.value) {
 		let e = String(n).replace(/^\(hidden[^)]*\)\s*/, "");
-		return w("div", {
+		return C("div", {
 			class: "row",
 			children: [
-				w("input", {
+				C("input", {
 					...o,
 					class: "field stored",
 					readOnly: !0,
-					value: e ? `${e}/…` : k("secret.stored")
+					value: e ? `${e}/…` : O("secret.stored")
 				}),
-				w(_, {
-					"aria-label": k("secret.replaceLabel", { label: i }),
+				C(_, {
+					"aria-label": O("secret.replaceLabel", { label: i }),
 					onClick: () => l.value = !0,
-					children: k("secret.replace")
+					children: O("secret.replace")
 				}),
-				!a && w(_, {
+				!a && C(_, {
 					bare: !0,
-					"aria-label": k("form.removeLabel", { label: i }),
+					"aria-label": O("form.removeLabel", { label: i }),
 					onClick: () => s(void 0),
-					children: k("form.remove")
+					children: O("form.remove")
 				})
 			]
 		});
 	}
-	let d = e.description ?? "", f = /\bPEM\b|JSON key|\.p8/.test(d), p = f || dr(n) || [
+	let d = e.description ?? "", f = /\bPEM\b|JSON key|\.p8/.test(d), p = f || ei(n) || [
 		"url",
 		"smtp",
 		"upstream"
@@ -1880,112 +1884,112 @@ function om({ schema: e, path: t, value: n, base: r, label: i, required: a, inpu
 		...o,
 		class: "field",
 		spellcheck: !1,
-		value: ur(n) ? "" : String(n ?? ""),
-		placeholder: ur(n) ? k("secret.unchanged") : "",
+		value: dr(n) ? "" : String(n ?? ""),
+		placeholder: dr(n) ? O("secret.unchanged") : "",
 		onInput: ({ currentTarget: e }) => s(e.value || (l.value ? r : void 0))
 	}, g = () => {
-		u.value = !0, s(am());
+		u.value = !0, s(im());
 	};
-	return w("div", {
+	return C("div", {
 		class: "row",
 		ref: c,
 		children: [
-			f ? w("textarea", {
+			f ? C("textarea", {
 				rows: 3,
 				...h
-			}) : p || u.value ? w("input", {
+			}) : p || u.value ? C("input", {
 				autocomplete: "off",
 				...h
-			}) : w("input", {
+			}) : C("input", {
 				type: "password",
 				autocomplete: "new-password",
 				...h
 			}),
-			!p && w(_, {
+			!p && C(_, {
 				bare: !0,
-				icon: u.value ? ln : at,
-				iconLabel: k(u.value ? "secret.hide" : "secret.show"),
+				icon: u.value ? un : ot,
+				iconLabel: O(u.value ? "secret.hide" : "secret.show"),
 				onClick: () => u.value = !u.value
 			}),
-			d.includes("whsec_") && w(_, {
+			d.includes("whsec_") && C(_, {
 				onClick: g,
-				children: k("secret.generate")
+				children: O("secret.generate")
 			})
 		]
 	});
 }
-function sm(e) {
-	let { schema: t, value: n, base: r, label: i, input: a, onChange: o } = e, s = N(n), c = N(r), l = s.length > 0 ? s : [""];
-	return w("div", {
+function om(e) {
+	let { schema: t, value: n, base: r, label: i, input: a, onChange: o } = e, s = M(n), c = M(r), l = s.length > 0 ? s : [""];
+	return C("div", {
 		class: "admin-rows",
-		children: [l.map((n, s) => ce(om, {
+		children: [l.map((n, s) => ce(am, {
 			...e,
 			key: l.length - s,
 			schema: {
-				...z(t),
+				...R(t),
 				description: t.description
 			},
 			value: n,
 			base: c[s - (l.length - c.length)],
 			required: e.required && l.length === 1,
-			label: s === 0 ? i : k("secret.previous", { label: i }),
-			input: s === 0 ? a : { "aria-label": k("secret.previous", { label: i }) },
+			label: s === 0 ? i : O("secret.previous", { label: i }),
+			input: s === 0 ? a : { "aria-label": O("secret.previous", { label: i }) },
 			onChange: (e) => {
 				let t = e === void 0 ? l.toSpliced(s, 1) : l.with(s, e);
 				o(t.length > 1 || Array.isArray(r) ? t : t[0]);
 			}
-		})), c.length === 1 && s.length === 1 && w(_, {
+		})), c.length === 1 && s.length === 1 && C(_, {
 			small: !0,
 			onClick: () => o(["", ...c]),
-			children: k("secret.rotate")
+			children: O("secret.rotate")
 		})]
 	});
 }
-function cm({ value: e, onChange: t }) {
-	let n = G(), { busy: r, error: i, run: a } = E(J), o = e === void 0 ? "key.none" : ur(e) ? "key.stored" : "key.new";
-	return w("div", {
+function sm({ value: e, onChange: t }) {
+	let n = G(), { busy: r, error: i, run: a } = T(J), o = e === void 0 ? "key.none" : dr(e) ? "key.stored" : "key.new";
+	return C("div", {
 		class: "admin-rows",
 		children: [
-			w("p", {
+			C("p", {
 				role: "status",
-				children: k(o)
+				children: O(o)
 			}),
-			w(_, {
+			C(_, {
 				disabled: r.value,
 				onClick: () => void a(async () => t(await n.generateKey())),
-				children: k("key.generate")
+				children: O("key.generate")
 			}),
-			w(dn, { text: i.value })
+			C(er, { text: i.value })
 		]
 	});
 }
-function lm(e) {
+function cm(e) {
 	let { section: t } = s(id), { schema: n, path: r } = e, i = `${t}.${r.join(".")}`;
-	if (i === "hours.open") return w(df, { ...e });
-	if (i === "hours.closed") return w(tp, { ...e });
-	if (i === "key.key_sha256") return w(cm, { ...e });
-	if (ai(n)) return n["x-kind"] === "list" ? w(sm, { ...e }) : w(om, { ...e });
+	if (i === "hours.open") return C(uf, { ...e });
+	if (i === "hours.closed") return C(ep, { ...e });
+	if (i === "key.key_sha256") return C(sm, { ...e });
+	if (z(n)) return n["x-kind"] === "list" ? C(om, { ...e }) : C(am, { ...e });
 	switch (n["x-kind"]) {
-		case "boolean": return w(tm, { ...e });
-		case "choice": return w(nm, { ...e });
+		case "boolean": return C(em, { ...e });
+		case "choice": return C(tm, { ...e });
 		case "duration":
-		case "size": return w(rm, { ...e });
-		case "either": return w(im, { ...e });
-		case "localized": return w(nf, { ...e });
-		case "reference": return w(cp, { ...e });
-		case "list": return w(um, { ...e });
-		case "map": return r.at(-1) === "skills" ? w(up, { ...e }) : w(dd, { ...e });
-		case "named": return w(dd, { ...e });
-		case "tables": return w(ef, { ...e });
-		default: return w(em, { ...e });
+		case "size": return C(nm, { ...e });
+		case "either": return C(rm, { ...e });
+		case "localized": return C(nf, { ...e });
+		case "reference": return C(sp, { ...e });
+		case "list": return C(lm, { ...e });
+		case "map": return r.at(-1) === "skills" ? C(lp, { ...e }) : C(dd, { ...e });
+		case "named": return C(dd, { ...e });
+		case "tables": return C(ef, { ...e });
+		default: return C(dp, { ...e });
 	}
 }
-function um(e) {
-	let t = z(e.schema)["x-kind"];
-	return w(t === "reference" ? lp : t === "choice" ? ld : ud, { ...e });
+function lm(e) {
+	let t = R(e.schema)["x-kind"];
+	return C(t === "reference" ? cp : t === "choice" ? ld : ud, { ...e });
 }
 // src/admin/form/layout.ts
-var dm = {
+var um = {
 	agent: [
 		"nick",
 		"password_hash",
@@ -2048,83 +2052,83 @@ var dm = {
 		"events",
 		"services"
 	]
-}, eh = 8;
-function th(e, t, n) {
-	let r = dm[e];
-	if (!r && t.length <= eh) return [t, []];
-	let i = (r ?? []).flatMap((e) => t.filter((t) => t.name === e)), a = t.filter((e) => !i.includes(e)), o = ({ name: e, required: t }) => t || P(n, e) !== void 0;
+}, dm = 8;
+function eh(e, t, n) {
+	let r = um[e];
+	if (!r && t.length <= dm) return [t, []];
+	let i = (r ?? []).flatMap((e) => t.filter((t) => t.name === e)), a = t.filter((e) => !i.includes(e)), o = ({ name: e, required: t }) => t || N(n, e) !== void 0;
 	return [[...i, ...a.filter(o)], a.filter((e) => !o(e))];
 }
 // src/admin/form/Fields.tsx
-function nh({ schema: e, path: t, value: n, base: r, onChange: i }) {
-	let { section: a, errors: o } = s(id), c = li(e, n), [l, u] = t.length === 0 ? th(a, c, r) : [c, []], d = (t, r) => {
-		let a = I(n, t, r);
-		i((oi(e, a) === oi(e, n) ? [] : c.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => I(e, t.name, void 0), a));
-	}, f = ({ name: i, schema: a, required: o }) => w(ah, {
-		schema: i === e["x-tag"] ? rh(a, oi(e, n)) : a,
+function th({ schema: e, path: t, value: n, base: r, onChange: i }) {
+	let { section: a, errors: o } = s(id), c = li(e, n), [l, u] = t.length === 0 ? eh(a, c, r) : [c, []], d = (t, r) => {
+		let a = F(n, t, r);
+		i((oi(e, a) === oi(e, n) ? [] : c.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => F(e, t.name, void 0), a));
+	}, f = ({ name: i, schema: a, required: o }) => C(ih, {
+		schema: i === e["x-tag"] ? nh(a, oi(e, n)) : a,
 		path: [...t, i],
-		value: P(n, i),
-		base: P(r, i),
+		value: N(n, i),
+		base: N(r, i),
 		required: o,
 		onChange: (e) => d(i, e)
 	}, i);
-	return w("div", {
+	return C("div", {
 		class: "admin-fields",
-		children: [l.map(f), u.length > 0 && w(ih, {
-			title: k("form.more", { count: u.length }),
-			reveal: u.some(({ name: e }) => ad(o, [e], !0).length > 0 || !L(P(n, e), P(r, e))),
-			children: w("div", {
+		children: [l.map(f), u.length > 0 && C(rh, {
+			title: O("form.more", { count: u.length }),
+			reveal: u.some(({ name: e }) => ad(o, [e], !0).length > 0 || !I(N(n, e), N(r, e))),
+			children: C("div", {
 				class: "admin-fields",
 				children: u.map(f)
 			})
 		})]
 	});
 }
-var rh = (e, t) => ({
+var nh = (e, t) => ({
 	...e,
 	"x-description": t?.["x-description"]
 });
-function ih({ title: e, reveal: t, children: n }) {
+function rh({ title: e, reveal: t, children: n }) {
 	let r = m(t);
-	return T(() => {
+	return w(() => {
 		t && (r.value = !0);
-	}, [t]), w("div", {
+	}, [t]), C("div", {
 		class: "admin-fold",
-		children: [w("button", {
+		children: [C("button", {
 			type: "button",
 			"aria-expanded": r.value,
 			onClick: () => r.value = !r.value,
-			children: [w(ue, { size: "small" }), e]
-		}), r.value && w("div", { children: n })]
+			children: [C(de, { size: "small" }), e]
+		}), r.value && C("div", { children: n })]
 	});
 }
-function ah(e) {
-	let { schema: t, path: n, value: r, base: i, required: a, onChange: c } = e, { section: l, isNew: u, errors: d, warnings: f } = s(id), p = o(), m = ls(l, n), h = t["x-kind"], _ = !L(r, i), v = h === "table" || h === "tables" || h === "named", [ee, y] = [ad(d, n, !v), ad(f, n, !v)], b = w("div", {
+function ih(e) {
+	let { schema: t, path: n, value: r, base: i, required: a, onChange: c } = e, { section: l, isNew: u, errors: d, warnings: f } = s(id), p = o(), m = ls(l, n), h = t["x-kind"], _ = !I(r, i), v = h === "table" || h === "tables" || h === "named", [ee, y] = [ad(d, n, !v), ad(f, n, !v)], b = C("div", {
 		id: `${p}-notes`,
 		class: "admin-notes",
 		children: [
-			[...ee, ...y].map((e) => w("p", {
+			[...ee, ...y].map((e) => C("p", {
 				class: ee.includes(e) ? "error" : "warning",
-				children: [w(g, { size: "small" }), w(Y, { text: e.message })]
+				children: [C(g, { size: "small" }), C(Y, { text: e.message })]
 			}, e.message)),
-			w(sc, {
+			C(sc, {
 				section: l,
 				path: n,
 				schema: t
 			}),
-			(t["x-level"] ?? 0) > ia.value && w("p", { children: k("form.level", { level: t["x-level"] ?? 0 }) })
+			(t["x-level"] ?? 0) > ia.value && C("p", { children: O("form.level", { level: t["x-level"] ?? 0 }) })
 		]
 	});
-	if (h === "table") return w(ih, {
+	if (h === "table") return C(rh, {
 		title: m,
 		reveal: _ || ad(d, n, !0).length > 0,
-		children: [b, w(nh, {
+		children: [b, C(th, {
 			...e,
-			onChange: (e) => c(ti(e) && !L(i, {}) ? void 0 : e)
+			onChange: (e) => c(ni(e) && !I(i, {}) ? void 0 : e)
 		})]
 	});
 	let x = function(e, t) {
-		return t.at(-1) === "key_sha256" ? !1 : ai(e) || ![
+		return t.at(-1) === "key_sha256" ? !1 : z(e) || ![
 			"list",
 			"map",
 			"named",
@@ -2135,24 +2139,24 @@ function ah(e) {
 		"aria-labelledby": `${p}-label`,
 		...ne
 	}, ie = _ && !u && !v;
-	return w("div", {
+	return C("div", {
 		class: `admin-field ${v ? "wide" : ""} ${ie ? "changed" : ""}`,
 		"data-key": n.join("."),
 		...re,
-		children: [w("div", {
+		children: [C("div", {
 			class: "name",
-			children: [w(te, {
+			children: [C(te, {
 				id: `${p}-label`,
 				...x && { for: p },
 				children: m
-			}), w("span", {
+			}), C("span", {
 				class: "soft small-text",
-				children: [w("code", { children: n.at(-1) }), a && ` · ${k("form.required")}`]
+				children: [C("code", { children: n.at(-1) }), a && ` · ${O("form.required")}`]
 			})]
-		}), w("div", { children: [
-			w("div", {
+		}), C("div", { children: [
+			C("div", {
 				class: "control",
-				children: w(lm, {
+				children: C(cm, {
 					...e,
 					label: m,
 					input: {
@@ -2162,26 +2166,26 @@ function ah(e) {
 					}
 				})
 			}),
-			ie && w("p", {
+			ie && C("p", {
 				class: "was",
-				children: ai(t) && i !== void 0 ? k("form.wasSecret") : k("form.was", { value: q(t, i) })
+				children: z(t) && i !== void 0 ? O("form.wasSecret") : O("form.was", { value: q(t, i) })
 			}),
 			b
 		] })]
 	});
 }
 // src/admin/sections/Agent.tsx
-function oh({ agent: e }) {
-	return w(u, { children: [!U.value && w(sh, { agents: [e] }), w(ch, { agent: e })] });
+function ah({ agent: e }) {
+	return C(u, { children: [!U.value && C(oh, { agents: [e] }), C(sh, { agent: e })] });
 }
-function sh({ agents: e, onDone: t }) {
-	let n = m(!1), r = m(null), { busy: i, error: a, run: o } = E(J), s = {
+function oh({ agents: e, onDone: t }) {
+	let n = m(!1), r = m(null), { busy: i, error: a, run: o } = T(J), s = {
 		count: e.length,
 		name: e[0] ?? ""
 	}, c = async () => {
 		let t = {
 			"If-Match": String(H.peek()),
-			"Idempotency-Key": dt()
+			"Idempotency-Key": en()
 		}, n = await oa(v("POST /v1/admin/config/password-resets", {
 			header: t,
 			body: { agents: e },
@@ -2191,27 +2195,27 @@ function sh({ agents: e, onDone: t }) {
 	}, l = () => {
 		r.value && t?.(), n.value = !1, r.value = null;
 	}, [d, f] = r.value ?? [];
-	return w(u, { children: [w(_, {
+	return C(u, { children: [C(_, {
 		small: !0,
 		onClick: () => n.value = !0,
-		children: k("agent.reset", s)
-	}), n.value && w(b, {
-		title: k("agent.reset", s),
-		action: r.value ? void 0 : k("agent.resetNow"),
+		children: O("agent.reset", s)
+	}), n.value && C(b, {
+		title: O("agent.reset", s),
+		action: r.value ? void 0 : O("agent.resetNow"),
 		disabled: i.value,
 		error: a.value,
 		onSubmit: () => void o(c),
 		onClose: l,
 		children: [
-			w("p", {
+			C("p", {
 				role: "status",
-				children: k(r.value ? "agent.resetDone" : "agent.resetExplain", s)
+				children: O(r.value ? "agent.resetDone" : "agent.resetExplain", s)
 			}),
-			d && !f && w(rc, {
+			d && !f && C(rc, {
 				text: d.password,
-				label: k("agent.temporary")
+				label: O("agent.temporary")
 			}),
-			f && w(_, {
+			f && C(_, {
 				icon: se,
 				onClick: () => function(e) {
 					let t = e.map(({ name: e, password: t }) => `${e.replace(/^[+@-]/, "'$&")},${t}\r
@@ -2221,34 +2225,34 @@ function sh({ agents: e, onDone: t }) {
 						download: "passwords.csv"
 					}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
 				}(r.value ?? []),
-				children: k("agent.download")
+				children: O("agent.download")
 			})
 		]
 	})] });
 }
-function ch({ agent: e }) {
-	let t = m("closed"), { busy: n, error: r, run: i } = E(J), a = async () => {
+function sh({ agent: e }) {
+	let t = m("closed"), { busy: n, error: r, run: i } = T(J), a = async () => {
 		await v("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), t.value = "done";
 	};
-	return w(u, { children: [w(_, {
+	return C(u, { children: [C(_, {
 		small: !0,
 		onClick: () => t.value = "asking",
-		children: k("agent.signOut")
-	}), t.value !== "closed" && w(b, {
-		title: k("agent.signOut"),
-		action: t.value === "asking" ? k("agent.signOutNow") : void 0,
+		children: O("agent.signOut")
+	}), t.value !== "closed" && C(b, {
+		title: O("agent.signOut"),
+		action: t.value === "asking" ? O("agent.signOutNow") : void 0,
 		disabled: n.value,
 		error: r.value,
 		onSubmit: () => void i(a),
 		onClose: () => t.value = "closed",
-		children: w("p", {
+		children: C("p", {
 			role: "status",
-			children: k(t.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
+			children: O(t.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
 		})
 	})] });
 }
-var lh = 8, uh = 22, dh = 12, eg = ({ top: e }, t) => e + lh + 18 * (t + .5), tg = ({ step: e }) => e?.condition ? 2 : 1;
-function ng(e) {
+var ch = 8, lh = 22, uh = 12, dh = ({ top: e }, t) => e + ch + 18 * (t + .5), eg = ({ step: e }) => e?.condition ? 2 : 1;
+function tg(e) {
 	let t = [], n = [], r = e.map(([e, t], n) => ({
 		index: n,
 		low: Math.min(e, t),
@@ -2260,7 +2264,7 @@ function ng(e) {
 	}
 	return n;
 }
-function rg({ steps: e, branches: t }) {
+function ng({ steps: e, branches: t }) {
 	let n = (t) => t === void 0 ? e.length : e.findIndex((e) => e.name === t), r = ({ from: e, to: t }) => n(t) === n(e) + 1, i = 1, a = [...e, void 0].map((e) => {
 		let n = t.filter(({ from: t }) => t === e?.name).filter((e) => e.kind === "result" || !r(e)), a = {
 			step: e,
@@ -2268,36 +2272,36 @@ function rg({ steps: e, branches: t }) {
 			height: 0,
 			exits: n
 		};
-		return a.height = 16 + 18 * (tg(a) + n.length), i += a.height + uh, a;
+		return a.height = 16 + 18 * (eg(a) + n.length), i += a.height + lh, a;
 	}), o = a.filter(({ step: e }) => t.some((t) => t.from === e?.name && r(t))).map((e) => `M100 ${e.top + e.height}v21`), s = a.flatMap((e) => e.exits.flatMap((t, i) => {
 		let o = a[n(t.to)];
-		return o && !r(t) ? [[eg(e, tg(e) + i), eg(o, 0)]] : [];
-	})), c = ng(s), l = (e) => 218 + dh * e, u = s.map(([e, t], n) => `M200 ${e}H${l(c[n] ?? 0)}V${t}H202`);
+		return o && !r(t) ? [[dh(e, eg(e) + i), dh(o, 0)]] : [];
+	})), c = tg(s), l = (e) => 218 + uh * e, u = s.map(([e, t], n) => `M200 ${e}H${l(c[n] ?? 0)}V${t}H202`);
 	return {
 		boxes: a,
 		arrows: [...o, ...u],
 		width: l(Math.max(0, ...c)) + 4,
-		height: i - uh + 1
+		height: i - lh + 1
 	};
 }
 // src/admin/sections/flow/Diagram.tsx
-function ig({ kind: e, result: t, to: n }) {
-	return `${e === "result" ? t : k(e === "skipped" || e === "closed" ? `flow.${e}` : "flow.then")} → ${n ?? k("flow.end")}`;
+function rg({ kind: e, result: t, to: n }) {
+	return `${e === "result" ? t : O(e === "skipped" || e === "closed" ? `flow.${e}` : "flow.then")} → ${n ?? O("flow.end")}`;
 }
-function ag({ graph: e, onSelect: t }) {
-	let { boxes: n, arrows: r, width: i, height: a } = rg(e);
-	return w("div", {
+function ig({ graph: e, onSelect: t }) {
+	let { boxes: n, arrows: r, width: i, height: a } = ng(e);
+	return C("div", {
 		class: "admin-diagram",
 		dir: "ltr",
 		style: {
 			width: `${i}px`,
 			height: `${a}px`
 		},
-		children: [w("svg", {
+		children: [C("svg", {
 			width: i,
 			height: a,
 			"aria-hidden": "true",
-			children: [w("marker", {
+			children: [C("marker", {
 				id: "arrow",
 				viewBox: "0 0 8 8",
 				refX: "7",
@@ -2305,50 +2309,50 @@ function ag({ graph: e, onSelect: t }) {
 				markerWidth: "7",
 				markerHeight: "7",
 				orient: "auto",
-				children: w("path", { d: "M1 1l6 3-6 3" })
-			}), r.map((e) => w("path", {
+				children: C("path", { d: "M1 1l6 3-6 3" })
+			}), r.map((e) => C("path", {
 				d: e,
 				"marker-end": "url(#arrow)"
 			}, e))]
-		}), w("ol", {
-			"aria-label": k("flow.diagram"),
-			children: n.map(({ step: e, top: n, height: r, exits: i }) => w("li", {
+		}), C("ol", {
+			"aria-label": O("flow.diagram"),
+			children: n.map(({ step: e, top: n, height: r, exits: i }) => C("li", {
 				class: e?.after_chat ? "after" : "",
 				style: {
 					top: `${n}px`,
 					width: "200px",
 					height: `${r}px`
 				},
-				children: e ? w("button", {
+				children: e ? C("button", {
 					type: "button",
-					title: e.after_chat ? k("flow.afterChat") : void 0,
+					title: e.after_chat ? O("flow.afterChat") : void 0,
 					onClick: () => t(e.name),
 					children: [
-						w("span", { children: [
-							w("b", { children: e.name }),
+						C("span", { children: [
+							C("b", { children: e.name }),
 							" ",
-							w("span", {
+							C("span", {
 								class: "soft",
 								children: ["· ", ds(`step.${e.action}`)]
 							})
 						] }),
-						e.condition && w("span", {
+						e.condition && C("span", {
 							title: e.condition,
-							children: k("flow.if", { condition: e.condition })
+							children: O("flow.if", { condition: e.condition })
 						}),
-						i.map(ig).map((e) => w("span", {
+						i.map(rg).map((e) => C("span", {
 							class: "soft",
 							title: e,
 							children: e
 						}, e))
 					]
-				}) : w("p", { children: k("flow.end") })
+				}) : C("p", { children: O("flow.end") })
 			}, n))
 		})]
 	});
 }
 // src/admin/sections/flow/steps.ts
-var og = {
+var ag = {
 	say: "say = \"Hello {{ nick }}!\"",
 	ask: "ask = \"What is it about?\"\nchoices = [\"Order\", \"Invoice\"]\nsave = \"customer.topic\"",
 	queue: "queue = \"\"\nwithin = \"10m\"",
@@ -2356,16 +2360,16 @@ var og = {
 	call: "call = \"\"",
 	close: "close = \"Thank you. Goodbye.\""
 };
-function sg(e, t, n) {
+function og(e, t, n) {
 	let r = t;
 	for (let e = 2; n.includes(`"${r}"`); e += 1) r = `${t}-${e}`;
 	return `[[flow.${e}]]
 step = "${r}"
-${og[t]}
+${ag[t]}
 `;
 }
 // src/admin/sections/flow/FlowEditor.tsx
-function cg({ name: e, text: t, stored: n, errors: r, warnings: i, onChange: a }) {
+function sg({ name: e, text: t, stored: n, errors: r, warnings: i, onChange: a }) {
 	let o = G(), s = x(null), c = x(n), l = o.find({
 		section: "flow",
 		name: e
@@ -2375,35 +2379,35 @@ function cg({ name: e, text: t, stored: n, errors: r, warnings: i, onChange: a }
 		let t = d.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
 		s.current?.focus({ preventScroll: !0 }), s.current?.setSelectionRange(t, t + (d[e - 1]?.length ?? 0)), s.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
 	}, p = [...r, ...i], m = (e) => e ? r.includes(e) ? "error" : "warning" : "";
-	return w(u, { children: [w("div", {
+	return C(u, { children: [C("div", {
 		class: "row wrap",
 		role: "group",
-		"aria-label": k("flow.add"),
-		children: Object.keys(og).map((n) => w(_, {
+		"aria-label": O("flow.add"),
+		children: Object.keys(ag).map((n) => C(_, {
 			small: !0,
-			icon: ot,
+			icon: st,
 			onClick: () => a(`${t.trimEnd()}
 
-${sg(e, n, t)}`),
+${og(e, n, t)}`),
 			children: ds(`step.${n}`)
 		}, n))
-	}), w("div", {
+	}), C("div", {
 		class: "admin-flow",
-		children: [w("div", {
+		children: [C("div", {
 			class: "admin-rows",
-			children: [w("div", {
+			children: [C("div", {
 				class: "editor",
 				dir: "ltr",
-				children: [w("div", {
+				children: [C("div", {
 					class: "numbers",
 					"aria-hidden": "true",
-					children: d.map((e, t) => w("div", {
+					children: d.map((e, t) => C("div", {
 						class: m(p.find(({ line: e }) => e === t + 1)),
 						children: t + 1
 					}, t))
-				}), w("textarea", {
+				}), C("textarea", {
 					ref: s,
-					"aria-label": k("flow.text"),
+					"aria-label": O("flow.text"),
 					"aria-describedby": "flow-findings",
 					"aria-invalid": r.length > 0 || void 0,
 					wrap: "off",
@@ -2413,44 +2417,44 @@ ${sg(e, n, t)}`),
 					value: t,
 					onInput: ({ currentTarget: e }) => a(e.value)
 				})]
-			}), w("div", {
+			}), C("div", {
 				id: "flow-findings",
 				class: "admin-notes",
-				children: p.map((e, t) => w("p", {
+				children: p.map((e, t) => C("p", {
 					class: m(e),
-					children: [e.line !== void 0 && w("button", {
+					children: [e.line !== void 0 && C("button", {
 						type: "button",
 						onClick: () => f(e.line ?? 1),
-						children: k("flow.line", { line: e.line })
-					}), w(Y, { text: e.message })]
+						children: O("flow.line", { line: e.line })
+					}), C(Y, { text: e.message })]
 				}, t))
 			})]
-		}), w("div", {
+		}), C("div", {
 			class: "admin-rows picture",
-			children: [c.current && w(ag, {
+			children: [c.current && C(ig, {
 				graph: c.current,
 				onSelect: (e) => f(function(e, t) {
 					return e.split("\n").findIndex((e) => /\bstep\s*=\s*["']([^"']*)/.exec(e)?.[1] === t) + 1;
 				}(t, e) || 1)
-			}), !l && o.isChecked.value && w("p", {
+			}), !l && o.isChecked.value && C("p", {
 				class: "soft small-text",
-				children: k("flow.stale")
+				children: O("flow.stale")
 			})]
 		})]
 	})] });
 }
 // src/admin/sections/Integrations.tsx
-var lg = 15e3, ug = 20, Q = new tr(async () => (await d("GET /v1/admin/integrations", {})).integrations), dg = f(() => Q.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
-function e_() {
-	return w(A, {
-		title: k("page.integrations"),
-		children: w(X, {
-			resource: Q,
-			children: (e) => e.length === 0 ? w("p", { children: k("health.none") }) : e.map((e) => {
+var cg = 15e3, lg = 20, $ = new nr(async () => (await d("GET /v1/admin/integrations", {})).integrations), ug = f(() => $.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
+function dg() {
+	return C(k, {
+		title: O("page.integrations"),
+		children: C(X, {
+			resource: $,
+			children: (e) => e.length === 0 ? C("p", { children: O("health.none") }) : e.map((e) => {
 				let { kind: t, name: n } = e;
-				return w("div", {
+				return C("div", {
 					class: "admin-status admin-rows",
-					children: [w("h2", { children: w(j, {
+					children: [C("h2", { children: C(A, {
 						to: ca(t) ? { section: t } : {
 							section: t,
 							name: n
@@ -2459,244 +2463,244 @@ function e_() {
 							section: t,
 							name: n === t ? "" : n
 						})
-					}) }), w(n_, { integration: e })]
+					}) }), C(t_, { integration: e })]
 				}, `${t} ${n}`);
 			})
 		})
 	});
 }
-function t_({ section: e, name: t }) {
-	let n = (Q.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
-	return n.length === 0 ? null : w("section", {
+function e_({ section: e, name: t }) {
+	let n = ($.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
+	return n.length === 0 ? null : C("section", {
 		class: "admin-status admin-rows",
-		"aria-label": k("health.title"),
+		"aria-label": O("health.title"),
 		children: [
-			n.map((t) => w(n_, {
+			n.map((t) => C(t_, {
 				integration: t,
 				isNamed: e === "push"
 			}, t.name)),
-			e === "channel" && w(a_, { name: t }),
-			(e === "channel" || e === "webhook") && w(s_, { name: t })
+			e === "channel" && C(i_, { name: t }),
+			(e === "channel" || e === "webhook") && C(o_, { name: t })
 		]
 	});
 }
-function n_({ integration: { kind: e, name: t, status: n, nodes: r }, isNamed: i }) {
-	let a = m(null), { busy: o, error: s, run: c } = E(J), l = async () => {
+function t_({ integration: { kind: e, name: t, status: n, nodes: r }, isNamed: i }) {
+	let a = m(null), { busy: o, error: s, run: c } = T(J), l = async () => {
 		a.value = null, a.value = await d("POST /v1/admin/integrations/{kind}/{name}/test", {
 			path: {
 				kind: e,
 				name: t
 			},
 			timeoutMs: B
-		}), Q.load();
+		}), $.load();
 	};
-	return w(u, { children: [
-		w("div", {
+	return C(u, { children: [
+		C("div", {
 			class: "row",
-			children: [w("b", {
+			children: [C("b", {
 				class: n === "failing" ? "failing" : "",
-				children: [i && `${t}: `, k(`health.${n}`)]
-			}), w(_, {
+				children: [i && `${t}: `, O(`health.${n}`)]
+			}), C(_, {
 				small: !0,
 				"aria-disabled": o.value,
-				"aria-label": k("health.testLabel", { name: t }),
+				"aria-label": O("health.testLabel", { name: t }),
 				onClick: () => void c(l),
-				children: k("health.test")
+				children: O("health.test")
 			})]
 		}),
-		r.map((e) => w(r_, { ...e }, e.node)),
-		w("div", {
+		r.map((e) => C(n_, { ...e }, e.node)),
+		C("div", {
 			role: "status",
-			children: o.value ? k("health.testing") : a.value && w(i_, { ...a.value })
+			children: o.value ? O("health.testing") : a.value && C(r_, { ...a.value })
 		}),
-		w(dn, { text: s.value })
+		C(er, { text: s.value })
 	] });
 }
-function r_({ node: e, last_success_at: t, last_error: n, circuit_open: r }) {
+function n_({ node: e, last_success_at: t, last_error: n, circuit_open: r }) {
 	let i = [
 		e,
-		r && k("health.open"),
-		t && k("health.success", { time: S(t) }),
-		n && k("health.error", { time: S(n.at) })
+		r && O("health.open"),
+		t && O("health.success", { time: ue(t) }),
+		n && O("health.error", { time: ue(n.at) })
 	];
-	return w("p", {
+	return C("p", {
 		class: "soft",
 		children: [
 			i.filter(Boolean).join(" · "),
 			" ",
-			n && w(Y, { text: `(${n.detail})` })
+			n && C(Y, { text: `(${n.detail})` })
 		]
 	});
 }
-function i_({ stage: e, duration_ms: t, detail: n, findings: r }) {
-	return w(O, {
+function r_({ stage: e, duration_ms: t, detail: n, findings: r }) {
+	return C(D, {
 		kind: e ? "warning" : "info",
 		children: [
-			e ? k(`health.stage.${e}`) : k("health.passed", { time: t }),
+			e ? O(`health.stage.${e}`) : O("health.passed", { time: t }),
 			" ",
-			w(Y, { text: n }),
-			w("ul", {
+			C(Y, { text: n }),
+			C("ul", {
 				class: "admin-words",
-				children: r.map(({ text: e, fix: t }) => w("li", { children: w(Y, { text: t ? `${e} ${t}` : e }) }, e))
+				children: r.map(({ text: e, fix: t }) => C("li", { children: C(Y, { text: t ? `${e} ${t}` : e }) }, e))
 			})
 		]
 	});
 }
-function a_({ name: e }) {
-	let t = sr(() => d("GET /v1/channels", {}), lg, H.value).data.value?.channels.find((t) => t.name === e);
-	return t ? w(o_, { ...t }) : null;
+function i_({ name: e }) {
+	let t = cr(() => d("GET /v1/channels", {}), cg, H.value).data.value?.channels.find((t) => t.name === e);
+	return t ? C(a_, { ...t }) : null;
 }
-function o_({ status: e, webhook_url: t, last_received_at: n, last_bad_signature_at: r, last_error: i }) {
-	return w(u, { children: [
-		e !== "ok" && w(O, {
+function a_({ status: e, webhook_url: t, last_received_at: n, last_bad_signature_at: r, last_error: i }) {
+	return C(u, { children: [
+		e !== "ok" && C(D, {
 			kind: "warning",
 			children: [
-				k(`channel.${e}`),
+				O(`channel.${e}`),
 				". ",
-				i && w(Y, { text: [i.detail, i.fix].filter(Boolean).join(" ") })
+				i && C(Y, { text: [i.detail, i.fix].filter(Boolean).join(" ") })
 			]
 		}),
-		n && w("p", {
+		n && C("p", {
 			class: "soft",
-			children: k("channel.received", { time: S(n) })
+			children: O("channel.received", { time: ue(n) })
 		}),
-		r && w("p", {
+		r && C("p", {
 			class: "soft",
-			children: k("channel.badSignature", { time: S(r) })
+			children: O("channel.badSignature", { time: ue(r) })
 		}),
-		t && w(u, { children: [
-			w("p", { children: k("channel.url") }),
-			w(rc, {
+		t && C(u, { children: [
+			C("p", { children: O("channel.url") }),
+			C(rc, {
 				text: t,
-				label: k("channel.url")
+				label: O("channel.url")
 			}),
-			t.startsWith("/") && w(j, {
+			t.startsWith("/") && C(A, {
 				to: { section: "messaging" },
-				children: k("channel.noPublicUrl")
+				children: O("channel.noPublicUrl")
 			})
 		] })
 	] });
 }
-function s_({ name: e }) {
+function o_({ name: e }) {
 	let t = m(!1);
-	return w(u, { children: [w(_, {
+	return C(u, { children: [C(_, {
 		small: !0,
 		"aria-expanded": t.value,
 		onClick: () => t.value = !t.value,
-		children: k("failed.title")
-	}), t.value && w(c_, { name: e })] });
+		children: O("failed.title")
+	}), t.value && C(s_, { name: e })] });
 }
-function c_({ name: e }) {
+function s_({ name: e }) {
 	let t = y(() => d("GET /v1/records", { query: {
 		undelivered: e,
-		limit: ug
+		limit: lg
 	} }), e);
-	return t.problem.value?.status === 403 ? w("p", { children: k("failed.forbidden") }) : w(X, {
+	return t.problem.value?.status === 403 ? C("p", { children: O("failed.forbidden") }) : C(X, {
 		resource: t,
-		children: ({ records: e, cursor: t }) => w(u, { children: [
-			e.length === 0 && w("p", { children: k("failed.none") }),
-			w("ul", {
+		children: ({ records: e, cursor: t }) => C(u, { children: [
+			e.length === 0 && C("p", { children: O("failed.none") }),
+			C("ul", {
 				class: "admin-words",
-				children: e.map(({ session: e, service: t, started: n }) => w("li", { children: w("a", {
-					href: `${ut("history")}?session=${e}`,
-					children: `${S(n)} · ${t}`
+				children: e.map(({ session: e, service: t, started: n }) => C("li", { children: C("a", {
+					href: `${dt("history")}?session=${e}`,
+					children: `${ue(n)} · ${t}`
 				}) }, e))
 			}),
-			t && e.length > 0 && w("p", {
+			t && e.length > 0 && C("p", {
 				class: "soft",
-				children: k("failed.newest", { count: e.length })
+				children: O("failed.newest", { count: e.length })
 			})
 		] })
 	});
 }
 // src/admin/sections/Widget.tsx
-function l_({ service: t }) {
+function c_({ service: t }) {
 	let n = m(!1), r = m(!1), i = V.data.value?.public_url;
-	if (!i) return w(O, { children: w(j, {
+	if (!i) return C(D, { children: C(A, {
 		to: { section: "messaging" },
-		children: k("widget.noPublicUrl")
+		children: O("widget.noPublicUrl")
 	}) });
 	let a = `${i}/chat?${new URLSearchParams({ service: t })}`;
-	return w("section", {
+	return C("section", {
 		class: "admin-widget admin-rows",
 		"aria-labelledby": "widget-title",
 		children: [
-			w("h2", {
+			C("h2", {
 				id: "widget-title",
-				children: k("widget.title")
+				children: O("widget.title")
 			}),
-			w("p", {
+			C("p", {
 				class: "soft",
-				children: k("widget.explain")
+				children: O("widget.explain")
 			}),
-			w(rc, {
-				label: k("widget.snippet"),
+			C(rc, {
+				label: O("widget.snippet"),
 				text: `<script src="${i}/chat.js" data-service="${t}" async><\/script>`
 			}),
-			w("div", {
+			C("div", {
 				class: "row wrap",
-				children: [w(_, {
+				children: [C(_, {
 					small: !0,
-					icon: at,
+					icon: ot,
 					"aria-expanded": n.value,
 					onClick: () => {
 						document.addEventListener("securitypolicyviolation", () => r.value = !0, { once: !0 }), n.value = !n.value;
 					},
-					children: k("widget.preview")
-				}), w("a", {
+					children: O("widget.preview")
+				}), C("a", {
 					class: "button low bare",
 					href: a,
 					target: "_blank",
 					rel: "noreferrer",
-					children: [w(e, {}), k("widget.open")]
+					children: [C(e, {}), O("widget.open")]
 				})]
 			}),
-			n.value && w("p", {
+			n.value && C("p", {
 				class: "soft",
-				children: k("widget.real")
+				children: O("widget.real")
 			}),
-			n.value && r.value && w(O, {
+			n.value && r.value && C(D, {
 				kind: "warning",
-				children: k("widget.blocked")
+				children: O("widget.blocked")
 			}),
-			n.value && w("iframe", {
-				title: k("widget.preview"),
+			n.value && C("iframe", {
+				title: O("widget.preview"),
 				src: a
 			}, H.value)
 		]
 	});
 }
 // src/admin/sections/Entry.tsx
-function u_({ section: e, name: t }) {
+function l_({ section: e, name: t }) {
 	let n = G(), r = {
 		section: e,
 		name: t
-	}, i = y(() => ua(r), `${e} ${t}`, H.value), a = i.data.value, o = n.find(r), s = (o ? o.values : a?.base) && w(u, { children: [e === "agent" && a?.base && w(oh, { agent: t }), w(_, {
+	}, i = y(() => ua(r), `${e} ${t}`, H.value), a = i.data.value, o = n.find(r), s = (o ? o.values : a?.base) && C(u, { children: [e === "agent" && a?.base && C(ah, { agent: t }), C(_, {
 		small: !0,
 		bare: !0,
 		onClick: () => {
-			a && n.put(a, void 0), t && !a?.base && ar({ section: e });
+			a && n.put(a, void 0), t && !a?.base && or({ section: e });
 		},
-		children: k(t ? "entry.delete" : "entry.remove")
+		children: O(t ? "entry.delete" : "entry.remove")
 	})] });
-	return w(A, {
+	return C(k, {
 		title: t || K(e),
-		parent: t && w(j, {
+		parent: t && C(A, {
 			to: { section: e },
 			children: K(e)
 		}),
 		actions: s,
-		children: [!t && w(sc, {
+		children: [!t && C(sc, {
 			section: e,
 			path: [],
 			schema: sa(e)
-		}), w(X, {
+		}), C(X, {
 			resource: i,
-			children: (e) => w(d_, { stored: e })
+			children: (e) => C(u_, { stored: e })
 		})]
 	});
 }
-function d_({ stored: e }) {
+function u_({ stored: e }) {
 	let t = G(), { section: n, name: r } = e, i = t.find(e), { base: a } = i ?? e, o = i ? i.values : a, s = function(e, t) {
 		let { outcome: n, entries: r = [] } = e.check.value ?? {}, i = e.find(t) ? r.findIndex((e) => eo(e, t)) : -1, a = (e = []) => e.filter(({ edit: e }) => e === i);
 		return {
@@ -2704,10 +2708,10 @@ function d_({ stored: e }) {
 			warnings: a(n?.warnings)
 		};
 	}(t, e);
-	if (!o) return w(e1, { stored: e });
+	if (!o) return C(d_, { stored: e });
 	if (n === "flow") {
 		let n = String(o.toml);
-		return w(cg, {
+		return C(sg, {
 			name: r,
 			text: n,
 			stored: e.graph,
@@ -2715,25 +2719,25 @@ function d_({ stored: e }) {
 			onChange: (n) => t.put(e, { toml: n })
 		});
 	}
-	return w(u, { children: [
-		e.base && w(t_, {
+	return C(u, { children: [
+		e.base && C(e_, {
 			section: n,
 			name: r
 		}),
-		s.errors.filter(({ key: e }) => !e).map(({ message: e }) => w(O, {
+		s.errors.filter(({ key: e }) => !e).map(({ message: e }) => C(D, {
 			kind: "error",
-			children: w(Y, { text: e })
+			children: C(Y, { text: e })
 		}, e)),
-		w(id.Provider, {
+		C(id.Provider, {
 			value: {
 				section: n,
 				isNew: !a,
 				...s
 			},
-			children: w("fieldset", {
+			children: C("fieldset", {
 				class: "admin-form",
 				disabled: t.applying.value !== "no",
-				children: w(nh, {
+				children: C(th, {
 					schema: W(n),
 					path: [],
 					value: o,
@@ -2742,83 +2746,83 @@ function d_({ stored: e }) {
 				})
 			})
 		}),
-		n === "service" && e.base && w(l_, { service: r })
+		n === "service" && e.base && C(c_, { service: r })
 	] });
 }
-function e1({ stored: e }) {
+function d_({ stored: e }) {
 	let t = G(), n = t.find(e) !== void 0;
-	return e.name && !n ? w("p", { children: k("entry.missing", { name: e.name }) }) : w("div", {
+	return e.name && !n ? C("p", { children: O("entry.missing", { name: e.name }) }) : C("div", {
 		class: "admin-rows",
-		children: [w("p", { children: k(n ? "entry.deleted" : "entry.notSetUp") }), w(_, {
+		children: [C("p", { children: O(n ? "entry.deleted" : "entry.notSetUp") }), C(_, {
 			onClick: () => n ? t.revert(e, []) : t.put(e, {}),
-			children: k(n ? "entry.keep" : "entry.setUp")
+			children: O(n ? "entry.keep" : "entry.setUp")
 		})]
 	});
 }
 // src/admin/sections/Home.tsx
-var t1 = [
+var e1 = [
 	["queue", 1],
 	["hours", 1],
 	["agent", 2],
 	["service", 1]
 ];
-function n1() {
+function t1() {
 	let e = H.value, t = y(async () => e > 1 ? cu(e) : null, String(e)).data.value;
-	return w(A, {
-		title: k("page.home"),
+	return C(k, {
+		title: O("page.home"),
 		children: [
-			ia.value < 3 && w(O, {
+			ia.value < 3 && C(D, {
 				kind: "warning",
 				children: [
-					k("level.low"),
+					O("level.low"),
 					" ",
-					w(j, {
+					C(A, {
 						to: { section: "privacy" },
 						children: K("privacy")
 					})
 				]
 			}),
-			t && w(nd, { detail: t }),
-			w("h2", { children: k("home.steps") }),
-			w("ol", {
+			t && C(nd, { detail: t }),
+			C("h2", { children: O("home.steps") }),
+			C("ol", {
 				class: "admin-steps",
-				children: t1.map(([e, t], n) => w("li", { children: [w("span", {
+				children: e1.map(([e, t], n) => C("li", { children: [C("span", {
 					class: `face ${da(e) >= t ? "ours" : ""}`,
 					"aria-hidden": "true",
-					children: da(e) >= t ? w(te, {}) : n + 1
-				}), w("div", { children: [
-					w(j, {
+					children: da(e) >= t ? C(te, {}) : n + 1
+				}), C("div", { children: [
+					C(A, {
 						to: { section: e },
 						children: K(e)
 					}),
 					" ",
-					w("span", {
+					C("span", {
 						class: "soft",
-						children: k("list.count", { count: da(e) })
+						children: O("list.count", { count: da(e) })
 					}),
-					w("p", {
+					C("p", {
 						class: "soft",
-						children: k(`home.${e}`)
+						children: O(`home.${e}`)
 					})
 				] })] }, e))
 			}),
-			t && w(u, { children: [
-				w("h2", { children: k("home.latest") }),
-				w("p", { children: [
-					w(j, {
+			t && C(u, { children: [
+				C("h2", { children: O("home.latest") }),
+				C("p", { children: [
+					C(A, {
 						to: {
 							page: "versions",
 							version: String(e)
 						},
-						children: k("versions.number", { version: e })
+						children: O("versions.number", { version: e })
 					}),
 					" ",
-					w("span", {
+					C("span", {
 						class: "soft",
 						children: [du(t.author), t.note].filter(Boolean).join(" · ")
 					})
 				] }),
-				w(sl, {
+				C(sl, {
 					changes: t.changes,
 					count: t.change_count
 				})
@@ -2827,21 +2831,21 @@ function n1() {
 	});
 }
 // src/admin/sections/NewEntry.tsx
-var r1 = 64;
-function i1(e, t) {
+var n1 = 64;
+function r1(e, t) {
 	let n = e === "agent" ? /[^a-z0-9._@'+#-]+/g : /[^a-z0-9-]+/g;
-	return rt(t).replace(n, "-").replace(/^-+|-+$/g, "").slice(0, r1);
+	return it(t).replace(n, "-").replace(/^-+|-+$/g, "").slice(0, n1);
 }
-async function a1(e, t) {
+async function i1(e, t) {
 	let { entries: n } = await la(t, { limit: 2 }), r = new Set([...n, ...e.entries.peek().filter((e) => e.section === t)].map(({ name: e }) => e));
 	return r.size === 1 ? [...r][0] : void 0;
 }
-async function o1(e, t, n, r) {
-	if (t === "flow") return { toml: sg(n, "say", "") };
+async function a1(e, t, n, r) {
+	if (t === "flow") return { toml: og(n, "say", "") };
 	let i = {};
 	for (let { name: a, schema: o, required: s } of li(W(t), void 0)) {
 		["title", "nick"].includes(a) && (s || r !== n) && (i[a] = r);
-		let t = s && z(o)["x-section"], c = t && await a1(e, t);
+		let t = s && R(o)["x-section"], c = t && await i1(e, t);
 		c && (i[a] = o["x-kind"] === "list" ? [c] : c);
 	}
 	return t === "hours" ? {
@@ -2849,35 +2853,35 @@ async function o1(e, t, n, r) {
 		open: ["mon-fri 09:00-17:00"]
 	} : (t === "key" && (i.key_sha256 = await e.generateKey()), t === "agent" && (i.roles = ["agent"]), i);
 }
-function s1({ section: e, onClose: t }) {
-	let n = G(), r = m(""), i = m(""), { busy: o, error: s, run: c } = E(J), l = i1(e, r.value), u = async () => {
+function o1({ section: e, onClose: t }) {
+	let n = G(), r = m(""), i = m(""), { busy: o, error: s, run: c } = T(J), l = r1(e, r.value), u = async () => {
 		let t = r.value.trim(), a = {
 			section: e,
-			name: i1(e, t)
+			name: r1(e, t)
 		}, o = await ua(a);
-		o.base || n.find(a) ? i.value = a.name : (n.put(o, await o1(n, e, a.name, t)), ar(a));
+		o.base || n.find(a) ? i.value = a.name : (n.put(o, await a1(n, e, a.name, t)), or(a));
 	};
-	return w(b, {
-		title: k("new.title", { kind: ss(e) }),
-		action: k("new.continue"),
+	return C(b, {
+		title: O("new.title", { kind: ss(e) }),
+		action: O("new.continue"),
 		disabled: !l || o.value,
 		error: s.value,
 		onSubmit: () => void c(u),
 		onClose: t,
-		children: [w(a, {
-			label: k(e === "agent" ? "new.signInName" : "list.name"),
+		children: [C(a, {
+			label: O(e === "agent" ? "new.signInName" : "list.name"),
 			autocomplete: "off",
-			error: l && i.value === l ? k("new.taken", { name: l }) : void 0,
+			error: l && i.value === l ? O("new.taken", { name: l }) : void 0,
 			onInput: ({ currentTarget: e }) => r.value = e.value
-		}), w("p", {
+		}), C("p", {
 			class: "soft",
-			children: l ? k("new.storedAs", { name: l }) : k("new.rule")
+			children: l ? O("new.storedAs", { name: l }) : O("new.rule")
 		})]
 	});
 }
 // src/admin/sections/List.tsx
-var c1 = ({ base: e, values: t }) => k(t ? e ? "state.changed" : "state.new" : "state.deleted");
-function l1({ section: e }) {
+var s1 = ({ base: e, values: t }) => O(t ? e ? "state.changed" : "state.new" : "state.deleted");
+function c1({ section: e }) {
 	let t = G(), n = m(""), r = m(!1), i = m([]), a = au(), o = y(() => la(e, {
 		q: n.peek(),
 		cursor: a.cursors.peek().at(-1)
@@ -2887,64 +2891,64 @@ function l1({ section: e }) {
 		a.cursor
 	])), s = t.entries.value.filter((t) => t.section === e && !t.base), c = e === "agent" && !U.value, l = (e) => {
 		a.cursors.value = [], n.value = e;
-	}, u = w(_, {
+	}, u = C(_, {
 		small: !0,
-		icon: ot,
+		icon: st,
 		onClick: () => r.value = !0,
-		children: k("list.new")
+		children: O("list.new")
 	});
-	return w(A, {
+	return C(k, {
 		title: K(e),
 		actions: u,
 		children: [
-			w(sc, {
+			C(sc, {
 				section: e,
 				path: [],
 				schema: sa(e)
 			}),
-			w("div", {
+			C("div", {
 				class: "row wrap admin-search",
 				children: [
-					w(rp, {
-						label: k("list.search"),
+					C(np, {
+						label: O("list.search"),
 						onSearch: l
 					}),
-					w("span", {
+					C("span", {
 						class: "soft grow",
 						role: "status",
-						children: o.data.value && k("list.count", { count: o.data.value.total })
+						children: o.data.value && O("list.count", { count: o.data.value.total })
 					}),
-					i.value.length > 0 && w(sh, {
+					i.value.length > 0 && C(oh, {
 						agents: i.value,
 						onDone: () => i.value = []
 					})
 				]
 			}),
-			w(X, {
+			C(X, {
 				resource: o,
 				children: ({ entries: t }) => {
 					let r = [...s.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
-					return r.length === 0 ? w("p", { children: k(n.value ? "list.noMatch" : "list.empty") }) : w(u1, {
+					return r.length === 0 ? C("p", { children: O(n.value ? "list.noMatch" : "list.empty") }) : C(l1, {
 						section: e,
 						rows: r,
 						selected: c ? i : void 0
 					});
 				}
 			}),
-			w(ou, {
+			C(ou, {
 				pages: a,
 				next: o.data.value?.cursor
 			}),
-			r.value && w(s1, {
+			r.value && C(o1, {
 				section: e,
 				onClose: () => r.value = !1
 			})
 		]
 	});
 }
-function u1({ section: e, rows: t, selected: n }) {
+function l1({ section: e, rows: t, selected: n }) {
 	let r = G(), i = e === "flow" ? [] : function(e, t) {
-		let [n] = th(e, t, void 0), r = ({ schema: e }) => !e["x-secret"] && ![
+		let [n] = eh(e, t, void 0), r = ({ schema: e }) => !e["x-secret"] && ![
 			"secret",
 			"localized",
 			"named",
@@ -2953,36 +2957,36 @@ function u1({ section: e, rows: t, selected: n }) {
 		].includes(e["x-kind"] ?? "");
 		return n.filter((e) => !e.ofVariant && r(e)).slice(0, 4);
 	}(e, li(W(e), void 0)), a = t.map(({ name: e }) => e), o = new Set(n?.value), s = a.every((e) => o.has(e));
-	return w("table", {
+	return C("table", {
 		class: "admin-table admin-entries",
-		children: [w("thead", { children: w("tr", { children: [
-			n && w("td", { children: w("input", {
+		children: [C("thead", { children: C("tr", { children: [
+			n && C("td", { children: C("input", {
 				type: "checkbox",
-				"aria-label": k("list.selectAll"),
+				"aria-label": O("list.selectAll"),
 				checked: s,
 				onChange: () => {
 					let e = [...o].filter((e) => !a.includes(e));
 					n && (n.value = s ? e : [...e, ...a]);
 				}
 			}) }),
-			w("th", { children: k("list.name") }),
-			i.map(({ name: t }) => w("th", { children: ls(e, [t]) }, t))
-		] }) }), w("tbody", { children: t.map(({ name: t, values: a }) => {
+			C("th", { children: O("list.name") }),
+			i.map(({ name: t }) => C("th", { children: ls(e, [t]) }, t))
+		] }) }), C("tbody", { children: t.map(({ name: t, values: a }) => {
 			let s = r.find({
 				section: e,
 				name: t
 			});
-			return w("tr", { children: [
-				n && w("td", { children: w("input", {
+			return C("tr", { children: [
+				n && C("td", { children: C("input", {
 					type: "checkbox",
-					"aria-label": k("list.select", { name: t }),
+					"aria-label": O("list.select", { name: t }),
 					checked: o.has(t),
 					onChange: () => n.value = od(n.value, t)
 				}) }),
-				w("th", {
+				C("th", {
 					scope: "row",
 					children: [
-						w(j, {
+						C(A, {
 							to: {
 								section: e,
 								name: t
@@ -2990,43 +2994,43 @@ function u1({ section: e, rows: t, selected: n }) {
 							children: t
 						}),
 						" ",
-						s && w("span", {
+						s && C("span", {
 							class: "chip",
-							children: c1(s)
+							children: s1(s)
 						})
 					]
 				}),
 				i.map(({ name: e, schema: t }) => {
-					let n = P(s?.values ?? a, e) ?? di(t);
-					return w("td", { children: n === void 0 ? "" : q(t, n) }, e);
+					let n = N(s?.values ?? a, e) ?? di(t);
+					return C("td", { children: n === void 0 ? "" : q(t, n) }, e);
 				})
 			] }, t);
 		}) })]
 	});
 }
 // src/admin/shell/Lazy.tsx
-function d1({ page: e }) {
+function u1({ page: e }) {
 	let t = m(null);
-	T(() => {
+	w(() => {
 		(async () => {
 			let n = await e.load();
-			await p(navigator.languages, rn), t.value = n;
+			await p(navigator.languages, an), t.value = n;
 		})().catch(() => t.value = "failed");
 	}, [e]);
 	let { value: n } = t;
-	return n && n !== "failed" ? w(n.default, {}) : w(A, {
-		title: k(e.title),
-		children: n ? w(O, {
+	return n && n !== "failed" ? C(n.default, {}) : C(k, {
+		title: O(e.title),
+		children: n ? C(D, {
 			kind: "error",
-			children: k("page.failed")
-		}) : w("p", {
+			children: O("page.failed")
+		}) : C("p", {
 			class: "soft",
-			children: k("loading")
+			children: O("loading")
 		})
 	});
 }
 // src/admin/shell/Navigation.tsx
-var e0 = {
+var d1 = {
 	center: [
 		"service",
 		"queue",
@@ -3048,72 +3052,72 @@ var e0 = {
 	],
 	data: ["mask", "privacy"]
 };
-function t0() {
-	let e = m(!1), { section: t = "", page: n } = st.value;
-	T(() => {
+function e0() {
+	let e = m(!1), { section: t = "", page: n } = ct.value;
+	w(() => {
 		e.value = !1;
-	}, [st.value]);
-	let r = Object.values(e0).flat(), i = (na.data.value?.["x-order"] ?? []).filter((e) => !r.includes(e)), a = (e) => e.map((e) => w(n0, { section: e }, e)), o = dg.value;
-	return w("nav", {
+	}, [ct.value]);
+	let r = Object.values(d1).flat(), i = (na.data.value?.["x-order"] ?? []).filter((e) => !r.includes(e)), a = (e) => e.map((e) => C(n0, { section: e }, e)), o = ug.value;
+	return C("nav", {
 		class: "admin-nav",
-		"aria-label": k("title"),
+		"aria-label": O("title"),
 		children: [
-			w(_, {
+			C(_, {
 				small: !0,
 				bare: !0,
 				class: "admin-menu",
-				icon: nt,
+				icon: rt,
 				"aria-expanded": e.value,
 				onClick: () => e.value = !e.value,
-				children: k("nav.menu")
+				children: O("nav.menu")
 			}),
-			w("ul", { children: [w($, {
+			C("ul", { children: [C(t0, {
 				to: {},
 				isCurrent: !t && !n,
-				title: k("page.home")
-			}), w($, {
+				title: O("page.home")
+			}), C(t0, {
 				to: { page: "versions" },
 				isCurrent: n === "versions",
-				title: k("page.versions"),
+				title: O("page.versions"),
 				note: H.value || ""
 			})] }),
-			w("h2", { children: k("nav.center") }),
-			w("ul", { children: [a(e0.center), w("li", { children: w("a", {
-				href: ut("responses"),
-				children: k("nav.responses")
+			C("h2", { children: O("nav.center") }),
+			C("ul", { children: [a(d1.center), C("li", { children: C("a", {
+				href: dt("responses"),
+				children: O("nav.responses")
 			}) })] }),
-			w("h2", { children: k("nav.connections") }),
-			w("ul", { children: [w($, {
+			C("h2", { children: O("nav.connections") }),
+			C("ul", { children: [C(t0, {
 				to: { page: "integrations" },
 				isCurrent: n === "integrations",
-				title: k("page.integrations"),
-				note: o > 0 && w("b", {
+				title: O("page.integrations"),
+				note: o > 0 && C("b", {
 					class: "failing",
-					children: k("health.count", { count: o })
+					children: O("health.count", { count: o })
 				})
-			}), a(e0.connections)] }),
-			w("h2", { children: k("nav.data") }),
-			w("ul", { children: [rd.map(({ name: e, title: t }) => w($, {
+			}), a(d1.connections)] }),
+			C("h2", { children: O("nav.data") }),
+			C("ul", { children: [rd.map(({ name: e, title: t }) => C(t0, {
 				to: { page: e },
 				isCurrent: n === e,
-				title: k(t)
-			}, e)), a(e0.data)] }),
-			w("h2", { children: k("nav.more") }),
-			w("ul", { children: a(i) })
+				title: O(t)
+			}, e)), a(d1.data)] }),
+			C("h2", { children: O("nav.more") }),
+			C("ul", { children: a(i) })
 		]
 	});
 }
-function $({ to: e, isCurrent: t, title: n, note: r, children: i }) {
-	return w("li", { children: [w(j, {
+function t0({ to: e, isCurrent: t, title: n, note: r, children: i }) {
+	return C("li", { children: [C(A, {
 		to: e,
 		"aria-current": t ? "page" : void 0,
 		children: [
-			w("span", {
+			C("span", {
 				class: "cut",
 				children: n
 			}),
 			" ",
-			w("span", {
+			C("span", {
 				class: "soft",
 				children: r
 			})
@@ -3121,87 +3125,87 @@ function $({ to: e, isCurrent: t, title: n, note: r, children: i }) {
 	}), i] });
 }
 function n0({ section: e }) {
-	let t = G().entries.value.filter((t) => t.section === e), n = st.value.section === e ? st.value.name ?? "" : void 0, r = t.filter(({ name: e }) => e), i = ca(e) ? t[0] && c1(t[0]) : da(e) || "", a = n !== void 0 && !r.some(({ name: e }) => e === n);
-	return w($, {
+	let t = G().entries.value.filter((t) => t.section === e), n = ct.value.section === e ? ct.value.name ?? "" : void 0, r = t.filter(({ name: e }) => e), i = ca(e) ? t[0] && s1(t[0]) : da(e) || "", a = n !== void 0 && !r.some(({ name: e }) => e === n);
+	return C(t0, {
 		to: { section: e },
 		isCurrent: a,
 		title: K(e),
 		note: i,
-		children: r.length > 0 && w("ul", { children: r.map((t) => w($, {
+		children: r.length > 0 && C("ul", { children: r.map((t) => C(t0, {
 			to: {
 				section: e,
 				name: t.name
 			},
 			isCurrent: n === t.name,
 			title: t.name,
-			note: c1(t)
+			note: s1(t)
 		}, t.name)) })
 	});
 }
 // src/admin/shell/RetentionBanner.tsx
 var r0 = 15e3, i0 = 3;
 function a0() {
-	let e = sr(() => d("GET /v1/admin/retention", {}), r0, H.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
+	let e = cr(() => d("GET /v1/admin/retention", {}), r0, H.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
 		...t,
 		...e
 	}] : []);
-	return t.length === 0 && !e?.paused ? null : w("section", {
+	return t.length === 0 && !e?.paused ? null : C("section", {
 		class: "admin-banner",
-		"aria-label": k("retention.title"),
+		"aria-label": O("retention.title"),
 		children: [
-			e?.paused && w("p", { children: [
-				k("retention.paused"),
+			e?.paused && C("p", { children: [
+				O("retention.paused"),
 				" ",
-				w(j, {
+				C(A, {
 					to: { page: "privacy" },
-					children: k("page.privacy")
+					children: O("page.privacy")
 				})
 			] }),
-			t.slice(0, i0).map(({ kind: e, service: t, keep: n, effective_at: r }) => w("p", { children: [
-				k(`retention.${e}`, {
+			t.slice(0, i0).map(({ kind: e, service: t, keep: n, effective_at: r }) => C("p", { children: [
+				O(`retention.${e}`, {
 					service: t ?? "",
 					keep: q({ "x-kind": "duration" }, n),
-					time: et(r)
+					time: tt(r)
 				}),
 				" ",
-				w(j, {
+				C(A, {
 					to: t ? {
 						section: "service",
 						name: t
 					} : { section: "privacy" },
-					children: k("retention.review")
+					children: O("retention.review")
 				})
 			] }, `${e} ${t}`)),
-			t.length > i0 && w(j, {
+			t.length > i0 && C(A, {
 				to: { page: "privacy" },
-				children: k("words.more", { count: t.length - i0 })
+				children: O("words.more", { count: t.length - i0 })
 			})
 		]
 	});
 }
 function o0({ who: e }) {
-	let n = t(() => new de(e, {
-		store: new cn("sessionStorage", "holdfast.admin."),
+	let n = t(() => new et(e, {
+		store: new ln("sessionStorage", "holdfast.admin."),
 		onFrame() {}
 	}), []), r = t(() => new lo(e.agent), []);
-	T(() => (n.start(), () => n.stop()), []), T(() => oe.value ? (na.load(), V.load(), or(V, ta)) : void 0, [oe.value]);
+	w(() => (n.start(), () => n.stop()), []), w(() => oe.value ? (na.load(), V.load(), sr(V, ta)) : void 0, [oe.value]);
 	let i = oe.value && V.problem.value?.status !== 403;
-	return w(uo.Provider, {
+	return C(uo.Provider, {
 		value: r,
-		children: w(tt, {
+		children: C(nt, {
 			page: "admin",
 			socket: n,
-			status: i && w(s0, {}),
-			children: i && V.data.value && na.data.value ? w(c0, {}) : w("main", {
+			status: i && C(s0, {}),
+			children: i && V.data.value && na.data.value ? C(c0, {}) : C("main", {
 				class: "admin denied",
-				children: w(A, {
-					title: k("title"),
-					children: i ? w(X, {
+				children: C(k, {
+					title: O("title"),
+					children: i ? C(X, {
 						resource: V.data.value ? na : V,
 						children: () => null
-					}) : w(O, {
+					}) : C(D, {
 						kind: "error",
-						children: k("notAdmin")
+						children: O("notAdmin")
 					})
 				})
 			})
@@ -3210,49 +3214,49 @@ function o0({ who: e }) {
 }
 function s0() {
 	let e = G().entries.value.length;
-	return V.data.value ? w(u, { children: [e > 0 && w("button", {
+	return V.data.value ? C(u, { children: [e > 0 && C("button", {
 		type: "button",
 		class: "keys admin-pending",
 		onClick: () => {
-			document.getElementById("change") || ar({}), requestAnimationFrame(() => document.getElementById("change")?.focus());
+			document.getElementById("change") || or({}), requestAnimationFrame(() => document.getElementById("change")?.focus());
 		},
-		children: k("status.pending", { count: e })
-	}), w("span", {
+		children: O("status.pending", { count: e })
+	}), C("span", {
 		class: "cut",
-		children: [k("status.version", { version: H.value }), U.value && ` · ${k("status.readOnly")}`]
+		children: [O("status.version", { version: H.value }), U.value && ` · ${O("status.readOnly")}`]
 	})] }) : null;
 }
 function c0() {
 	let e = G();
-	return T(() => e.start(), []), T(() => void Q.load(), [H.value]), T(() => or(Q, lg), []), w("main", {
+	return w(() => e.start(), []), w(() => void $.load(), [H.value]), w(() => sr($, cg), []), C("main", {
 		class: "admin",
 		children: [
-			w(t0, {}),
-			w("div", {
+			C(e0, {}),
+			C("div", {
 				class: "admin-page",
-				children: [ia.value >= 3 && w(a0, {}), w("div", {
+				children: [ia.value >= 3 && C(a0, {}), C("div", {
 					class: "admin-work",
-					children: [w(l0, {}), !st.value.page && w(ll, {})]
+					children: [C(l0, {}), !ct.value.page && C(ll, {})]
 				})]
 			}),
-			w(dl, {})
+			C(dl, {})
 		]
 	});
 }
 function l0() {
-	let { page: e, version: t, section: n, name: r = "" } = st.value, i = G().generation.value, a = rd.find((t) => t.name === e);
-	return a ? w(d1, { page: a }, e) : e === "integrations" ? w(e_, {}) : e === "versions" ? t ? w(td, { version: Number(t) }, t) : w(ed, {}) : !n || !sa(n)["x-kind"] ? w(n1, {}) : !r && !ca(n) ? w(l1, { section: n }, n) : w(u_, {
+	let { page: e, version: t, section: n, name: r = "" } = ct.value, i = G().generation.value, a = rd.find((t) => t.name === e);
+	return a ? C(u1, { page: a }, e) : e === "integrations" ? C(dg, {}) : e === "versions" ? t ? C(td, { version: Number(t) }, t) : C(ed, {}) : !n || !sa(n)["x-kind"] ? C(t1, {}) : !r && !ca(n) ? C(c1, { section: n }, n) : C(l_, {
 		section: n,
 		name: ca(n) ? "" : r
 	}, `${n} ${r} ${i}`);
 }
 // src/admin/main.tsx
 var u0 = document.getElementById("page");
-await p(navigator.languages, rn), u0 && ae(w(
+await p(navigator.languages, an), u0 && ae(C(
 	// src/admin/shell/Console.tsx
 	function() {
 		let e = le.value;
-		return e ? w(o0, { who: e }, e.agent) : w(nn, {});
+		return e ? C(o0, { who: e }, e.agent) : C(rn, {});
 	},
 	{}
 ), u0);

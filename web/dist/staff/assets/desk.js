@@ -3807,6 +3807,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		else if (e.offer_ended) this.offered.end(e.offer_ended.reservation);
 		else if (e.agent) this.own.value = e.agent;
 		else if (e.board) this.board.value = e.board;
+		else if (e.refused?.code === "session_erased" && e.refused.session) this.close(e.refused.session);
 		else if (e.event && e.session) {
 			let t = this.open(e.session, !0);
 			!this.chosen.value && !this.preview.value && this.choose(e.session, !1), t.model.receive(e);

@@ -406,7 +406,7 @@ function oe({ subject: e }) {
 // src/admin/privacy/ErasureList.tsx
 var se = async () => A((await a("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
 async function ce(e) {
-	let t = await a("GET /v1/admin/erasures/{id}/certificate", { path: { id: e } });
+	let t = await a("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
 	A(JSON.stringify(t, null, 2), `erasure-${e}.json`);
 }
 function le() {
@@ -597,7 +597,7 @@ function tt({ subject: e, onPlaced: t }) {
 }
 function nt({ hold: { id: t, reference: n }, onClose: r }) {
 	let { busy: i, error: o, run: s } = w(N), c = async () => {
-		await a("DELETE /v1/admin/holds/{id}", { path: { id: t } }).catch((e) => {
+		await a("DELETE /v1/admin/holds/{hold}", { path: { hold: t } }).catch((e) => {
 			if (!(e instanceof b && e.status === 404)) throw e;
 		}), r();
 	};

@@ -3101,7 +3101,7 @@ var _g = {
 			...e.token
 		}), this.scheduleRenewal());
 		let t = e.session ?? e.ack?.session ?? e.refused?.session;
-		(t ? this.models.value.get(t) : void 0)?.receive(e) || (t && e.event && this.unopened.add(t), this.options.onFrame(e));
+		(t ? this.models.value.get(t) : void 0)?.receive(e) && e.refused?.code !== "session_erased" || (t && e.event && this.unopened.add(t), this.options.onFrame(e));
 	}
 	async isStillSignedIn(e) {
 		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
