@@ -4,6 +4,7 @@ mod access;
 mod access_export;
 mod audit;
 mod config;
+mod erased;
 mod import;
 mod init;
 mod integrations;
