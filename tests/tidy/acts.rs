@@ -5,8 +5,14 @@ use holdfast::edge::acts::ACTS;
 use super::tree::{File, Tree, expect_none};
 
 /// Acts that only the server requests.
-const INTERNAL: [&str; 5] =
-    ["Answer", "AttachmentFailed", "AttachmentStored", "ReceiveChannelEvent", "RecordDelivery"];
+const INTERNAL: [&str; 6] = [
+    "Answer",
+    "AttachmentFailed",
+    "AttachmentStored",
+    "ReceiveChannelEvent",
+    "RecordDelivery",
+    "StopForErasure",
+];
 
 const DECLARATION: &str = "core/src/session/input.rs";
 

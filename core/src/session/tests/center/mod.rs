@@ -4,6 +4,7 @@ pub(super) mod collaboration;
 mod consult;
 mod contact;
 mod deadlines;
+mod erasure;
 mod park;
 mod pull;
 mod routing;

@@ -29,6 +29,7 @@ const OWNER_PAUSES: [u64; 12] = [2, 5, 10, 20, 50, 100, 200, 400, 800, 1_500, 3_
 /// The longest wait for a node's search index.
 pub const PURGE_WAIT: Duration = Duration::from_secs(60);
 
+/// The [`Eraser`] of a running node.
 #[derive(Clone)]
 pub struct NodeEraser {
     pub services: Arc<NodeServices>,
