@@ -91,7 +91,7 @@ test("edits, reactions and downloads apply to their message", () => {
     }),
   );
   expect(events.slice(0, 2)).toMatchObject([{ text: "new" }, { type: "attachment_pending" }]);
-  expect(amendments.get(1)).toEqual({ isEdited: true, reactions: new Map([[CUSTOMER, "❤"]]) });
+  expect(amendments.get(1)).toEqual({ isEdited: true, edits: [3], reactions: new Map([[CUSTOMER, "❤"]]) });
   expect(amendments.get(2)).toMatchObject({ file: { seq: 4 }, isGone: true, reactions: new Map() });
 });
 
