@@ -21,6 +21,7 @@ process.on("exit", () => node.process.kill("SIGKILL"));
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
 const redactButton = (page, text) => button(page.locator(".entry", { hasText: text }), "Redact");
+const openTab = (page, name) => page.locator(".privacy .switch").getByText(name, { exact: true }).click();
 
 async function downloaded(page, name) {
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
@@ -77,10 +78,10 @@ async function holdAndExport(history) {
   await history.keyboard.press("Escape");
 
   console.log("privacy: retention and the access export");
-  await page.getByText("Retention", { exact: true }).click();
+  await openTab(page, "Retention");
   await page.getByRole("row", { name: /Conversations of support.*730d/ }).waitFor();
   await look(page, "privacy-retention");
-  await page.getByText("Access export", { exact: true }).click();
+  await openTab(page, "Access export");
   await page.getByLabel(/^Name, email/).fill("kim@example.com");
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: /Kim/ }).click();
@@ -93,7 +94,7 @@ async function holdAndExport(history) {
 async function erase(admin, history) {
   console.log("privacy: an erasure waits for the hold, and ends with a certificate");
   const { page } = admin;
-  await page.getByText("Erasure", { exact: true }).click();
+  await openTab(page, "Erasure");
   await admin.press("Erase…");
   await page.getByLabel("Case reference").fill("request 9");
   assert.ok(await button(page, "Erase permanently").isDisabled());
@@ -101,11 +102,11 @@ async function erase(admin, history) {
   await look(page, "privacy-confirm");
   await admin.press("Erase permanently");
   await page.getByText("Waiting for a legal hold").waitFor();
-  await page.getByText("Legal holds", { exact: true }).click();
+  await openTab(page, "Legal holds");
   await admin.press("Release");
   await admin.press("Release hold");
   await page.getByText("There are no legal holds.").waitFor();
-  await page.getByText("Erasure", { exact: true }).click();
+  await openTab(page, "Erasure");
   await page.getByText("Complete", { exact: true }).waitFor();
   assert.match(JSON.parse(await downloaded(page, "Certificate")).certificate, /^eyJ/);
   assert.match(String(await downloaded(page, "Public key")), /BEGIN PUBLIC KEY/);
