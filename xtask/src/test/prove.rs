@@ -34,10 +34,10 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
         return vec![
             ("cluster simulation", "xtask sim --seeds 1000".to_owned()),
             ("drills as shipped", "xtask drill shipped".to_owned()),
-            // The same row of faults each time: what fails now and then is not believed.
             ("reports and search", "xtask drill reports".to_owned()),
             ("erasure on Cassandra", "xtask drill erasure".to_owned()),
             ("erasure on the embedded store", "xtask drill erasure --embedded".to_owned()),
+            // The same row of faults each time: what fails now and then is not believed.
             ("random fault injection", "xtask nemesis --minutes 3 --seed 1".to_owned()),
         ];
     }
