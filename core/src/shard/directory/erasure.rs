@@ -64,6 +64,10 @@ impl Directory {
         request: &ContactErasure,
     ) -> Attempt<bool> {
         let Some(since) = request.unused_since else { return Ok(false) };
+        // An item changes the profile only if it is the first of its unit or year.
+        if history.iter().any(|row| row.session().is_none() && row.at >= since) {
+            return Ok(true);
+        }
         let reader = self.services.contacts();
         for profile in contact.profiles() {
             if reader.changed_at(profile.id).await?.is_some_and(|changed| changed >= since) {

@@ -156,3 +156,21 @@ fn retention_erases_only_an_unchanged_contact_without_conversations() {
         assert_eq!((owner.store.find(CANARY).await, is_due(future).await), (Vec::new(), false));
     });
 }
+
+#[test]
+fn retention_keeps_a_contact_whose_item_is_newer_than_its_profile() {
+    live(async {
+        let Setup { owner, contact, member, held, excluded } = Setup::new().await;
+        for conversation in [held, excluded] {
+            owner.stop_and_erase(conversation).await.unwrap();
+        }
+        let at = owner.clock.runtime().now().plus(30_000);
+        let (unit, kind, title) = ("demo".into(), "call".into(), "called".into());
+        let item = NewItem { unit, kind, at: Some(at), title, text: None, url: None };
+        owner.change("recent", Change::AddItem { identifiers: vec![email("b")], item }).await.unwrap();
+        for (since, erased) in [(at, Vec::new()), (at.plus(1), vec![contact, member])] {
+            let request = ContactErasure { contact, keep: Vec::new(), unused_since: Some(since) };
+            assert_eq!(owner.eraser.erase_contact(request).await.unwrap().profiles, erased);
+        }
+    });
+}
