@@ -14,7 +14,8 @@ use crate::body::JournalBody;
 use crate::conversation::replay_day;
 use crate::server::stored::{self, Stored};
 
-const WORKED_HERE: &str = "the agent has already worked on this store, so earlier days cannot be added";
+pub(super) const WORKED_HERE: &str =
+    "the agent has already worked on this store, so earlier days cannot be added";
 
 impl Import<'_> {
     pub(super) async fn day(&self, body: JournalBody) -> Imported {

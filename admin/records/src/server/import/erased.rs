@@ -5,15 +5,16 @@ use std::time::Duration;
 use holdfast_core::session::{Head, Refusal};
 use holdfast_core::shard::api::RequestError;
 use holdfast_core::shard::api::background::erasure::Holds as _;
-use holdfast_core::store::codec::decode_head;
+use holdfast_core::store::codec::{decode_agent_event, decode_head};
 use holdfast_core::store::rows::Batch;
-use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_core::types::{JournalId, Seq, SessionId, Time};
 use holdfast_statistics::transfer;
 
+use super::days::WORKED_HERE;
 use super::{Failure, IN_USE, Import, Imported, rejected};
 use crate::Invalid;
 use crate::api::Outcome;
-use crate::body::ErasedBody;
+use crate::body::{ErasedBody, StoredEvent};
 use crate::conversation::{NAME_BYTES, PLAUSIBLE};
 use crate::server::RecordsError;
 use crate::server::stored::{self, Stored};
@@ -22,16 +23,28 @@ use crate::server::stored::{self, Stored};
 const ERASURE_POLLS: u32 = 600;
 const POLL_EVERY: Duration = Duration::from_millis(100);
 
+/// Milliseconds by which the statistics of a working day may reach beyond its events.
+const DAY_MARGIN: i64 = 3_600_000;
+
 const HELD: &str = "it was erased, but a legal hold protects this store's copy";
 
 impl Import<'_> {
     pub(super) async fn erased(&self, body: ErasedBody) -> Imported {
         let (stub, eraser) = (stub(&body)?, self.records.router.eraser());
+        let found = stored::read(&*self.records.rows, &body.id).await?;
+        let is_other_day = match (&found, &body.id) {
+            (Stored::Record(events), JournalId::Agent(..)) => !is_same_day(&body, events),
+            (Stored::Unreadable(_), JournalId::Agent(..)) => true,
+            (Stored::Nothing | Stored::Erased(_), _) | (_, JournalId::Session(_)) => false,
+        };
+        if is_other_day {
+            return Ok(Outcome::Conflict.because(WORKED_HERE));
+        }
         let ErasedBody { id, marker, statistics, .. } = body;
         let statistics = statistics.map(|value| transfer::import(&id, value, &PLAUSIBLE)).transpose();
         let statistics =
             statistics.map_err(|error| rejected(format!("its statistics are invalid: {error}")))?;
-        let has_copy = match (stored::read(&*self.records.rows, &id).await?, &id) {
+        let has_copy = match (found, &id) {
             (Stored::Erased(_), _) if eraser.remnants(id.clone()).await?.is_empty() => {
                 return Ok(Outcome::Unchanged.into());
             }
@@ -87,6 +100,18 @@ impl Import<'_> {
         }
         Ok(())
     }
+}
+
+/// Whether these events are the working day that the archive has erased. Each store numbers an agent's days
+/// itself, so the id does not tell.
+fn is_same_day(body: &ErasedBody, events: &[StoredEvent]) -> bool {
+    let time = |event: &StoredEvent| decode_agent_event(Seq(1), &event.bytes).ok().map(|event| event.at);
+    let (Some(first), Some(last)) = (events.first().and_then(time), events.last().and_then(time)) else {
+        return false;
+    };
+    let period = first.moved(-DAY_MARGIN)..last.moved(DAY_MARGIN);
+    body.marker.events == events.len() as u64
+        && body.statistics.clone().is_none_or(|value| transfer::import(&body.id, value, &period).is_ok())
 }
 
 fn stub(body: &ErasedBody) -> Result<Option<Head>, Failure> {
