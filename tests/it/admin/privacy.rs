@@ -171,6 +171,7 @@ async fn bad_requests_are_explained(node: &Node, erased: &str) {
         ("erasures?dry_run", confirmed.clone(), "malformed_query"),
         ("erasures?dryrun=true", confirmed.clone(), "malformed_query"),
         ("erasures?dry_run=maybe", confirmed, "malformed_query"),
+        ("retention/passes?dry_run=true", json!({}), "malformed_query"),
         ("erasures", json!({"session": session, "reference": "DSR-2"}), "malformed_field"),
         (
             "erasures",

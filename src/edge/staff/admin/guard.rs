@@ -13,6 +13,16 @@ use crate::json::errors::{Code, Problem};
 /// The action in the audit entry of a rejected request.
 pub const REJECTED_REQUEST: &str = "admin_request";
 
+/// The routes that take [`super::DryRun`]. Any other write rejects the parameter, because ignoring it would
+/// make the change.
+const WITH_DRY_RUN: [&str; 5] = [
+    "/v1/admin/config/changes",
+    "/v1/admin/config/password-resets",
+    "/v1/admin/config/reapply",
+    "/v1/admin/config/rollback",
+    "/v1/admin/erasures",
+];
+
 /// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside
 /// [`crate::edge::auth::access::guard::enforce`], which authenticates the caller.
 pub async fn require_admin(
@@ -41,6 +51,12 @@ pub async fn require_admin(
             return Err((*code).into());
         }
         None => return Err(Code::Internal.into()),
+    }
+    let query = parts.uri.query().unwrap_or_default().to_ascii_lowercase();
+    let has_dry_run = query.split('&').any(|pair| pair.starts_with("dry"));
+    if has_dry_run && !parts.method.is_safe() && !WITH_DRY_RUN.contains(&pattern) {
+        let detail = "This route has no dry run. Nothing was changed.";
+        return Err(Problem::field(Code::MalformedQuery, "dry_run", detail));
     }
     Ok(next.run(Request::from_parts(parts, body)).await)
 }
