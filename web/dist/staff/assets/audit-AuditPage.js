@@ -1,9 +1,9 @@
-import { C as e, F as t, Jn as n, Jt as r, Nn as i, On as a, P as o, S as s, Zt as c, cn as l, i as u, jn as d, jt as f, kn as p, nn as m, r as h, x as g } from "./shared.js";
-import { n as _, r as v, t as y } from "./Sheet.js";
-import { t as b } from "./Link.js";
-import { t as x } from "./saveFile.js";
+import { C as e, F as t, Jn as n, Jt as r, Nn as i, On as a, P as o, S as s, Un as c, Wn as l, Zt as u, cn as d, i as f, jn as p, jt as m, kn as h, nn as g, r as _, x as v } from "./shared.js";
+import { n as y, r as b, t as x } from "./Sheet.js";
+import { t as S } from "./Link.js";
+import { t as C } from "./saveFile.js";
 // src/admin/audit/i18n.ts
-var S = p({
+var w = h({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -30,7 +30,7 @@ var S = p({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => a(() => import("./audit-de.js"), [], import.meta.url) }), C = [
+}, { de: () => a(() => import("./audit-de.js"), [], import.meta.url) }), T = [
 	"time",
 	"actor",
 	"action",
@@ -38,45 +38,45 @@ var S = p({
 	"outcome",
 	"origin"
 ];
-function w({ entries: e }) {
-	let t = new Intl.DateTimeFormat(d.value, {
+function E({ entries: e }) {
+	let t = new Intl.DateTimeFormat(p.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return f("section", {
+	return m("section", {
 		class: "audit-entries",
 		tabIndex: 0,
-		"aria-label": S("entries"),
-		children: f("table", {
+		"aria-label": w("entries"),
+		children: m("table", {
 			class: "admin-table",
-			children: [f("thead", { children: f("tr", { children: C.map((e) => f("th", {
+			children: [m("thead", { children: m("tr", { children: T.map((e) => m("th", {
 				scope: "col",
-				children: S(e)
-			}, e)) }) }), f("tbody", { children: e.map((e, n) => f("tr", { children: [
-				f("td", { children: f("time", {
+				children: w(e)
+			}, e)) }) }), m("tbody", { children: e.map((e, n) => m("tr", { children: [
+				m("td", { children: m("time", {
 					dateTime: e.at,
 					children: t.format(new Date(e.at))
 				}) }),
-				f("td", { children: f(T, {
+				m("td", { children: m(D, {
 					entry: e,
 					by: "actor"
 				}) }),
-				f("td", { children: f(T, {
+				m("td", { children: m(D, {
 					entry: e,
 					by: "action"
 				}) }),
-				f("td", {
+				m("td", {
 					class: "audit-object",
-					children: [f(T, {
+					children: [m(D, {
 						entry: e,
 						by: "object"
-					}), e.detail && f("p", {
+					}), e.detail && m("p", {
 						class: "soft small-text",
-						children: f("bdi", { children: e.detail })
+						children: m("bdi", { children: e.detail })
 					})]
 				}),
-				f("td", { children: f(E, { entry: e }) }),
-				f("td", {
+				m("td", { children: m(O, { entry: e }) }),
+				m("td", {
 					class: "soft small-text",
 					title: e.request_id,
 					children: [e.address, e.node].filter(Boolean).join(" · ")
@@ -85,180 +85,177 @@ function w({ entries: e }) {
 		})
 	});
 }
-function T({ entry: e, by: t }) {
+function D({ entry: e, by: t }) {
 	let n = e[t];
-	return n ? f(b, {
+	return n ? m(S, {
 		to: {
-			...u.value,
+			...f.value,
 			[t]: n
 		},
-		children: f("bdi", { children: n })
+		children: m("bdi", { children: n })
 	}) : null;
 }
-function E({ entry: { action: e, outcome: t, count: n } }) {
-	return e === "gap" ? f("span", {
+function O({ entry: { action: e, outcome: t, count: n } }) {
+	return e === "gap" ? m("span", {
 		class: "audit-outcome unknown",
-		children: S("lost", { number: n })
-	}) : f("span", {
+		children: w("lost", { number: n })
+	}) : m("span", {
 		class: `audit-outcome ${t}`,
-		children: [S(`outcome.${t}`), n > 1 && ` × ${n}`]
+		children: [w(`outcome.${t}`), n > 1 && ` × ${n}`]
 	});
 }
 // src/admin/audit/requests.ts
-var D = [
+var k = [
 	"from",
 	"to",
 	"actor",
 	"action",
 	"object"
-], O = 100, k = 20;
-function A(e, t) {
+], A = 100, j = 20;
+function M(e, t) {
 	let n = new Date(`${e}T00:00`);
 	return n.setDate(n.getDate() + t), Number.isNaN(n.getTime()) ? e : n.toISOString();
 }
-async function j(e, t) {
+async function N(e, t) {
 	let n = {
 		entries: [],
 		cursor: t ?? null
 	};
-	for (let t = 0; t < k; t += 1) {
+	for (let t = 0; t < j; t += 1) {
 		let t = {
-			limit: O - n.entries.length,
+			limit: A - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
 		}, i = await r("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
-		if (n.entries.push(...i.entries), n.cursor = i.cursor, !i.cursor || n.entries.length >= O) break;
+		if (n.entries.push(...i.entries), n.cursor = i.cursor, !i.cursor || n.entries.length >= A) break;
 	}
 	return n;
 }
-async function M(e) {
+async function P(e) {
 	let t = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", n = new URL(`v1/admin/audit?${new URLSearchParams({
 		...e,
 		format: "csv",
 		bom: "true",
 		separator: t
-	})}`, l), r = () => Promise.reject(new m(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${c.peek()?.token ?? ""}` } }).catch(r);
-	if (!i.ok) throw new m(i.status, await i.json().catch(() => null));
+	})}`, d), r = () => Promise.reject(new g(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${u.peek()?.token ?? ""}` } }).catch(r);
+	if (!i.ok) throw new g(i.status, await i.json().catch(() => null));
 	return i.blob().catch(r);
 }
-function N(t) {
-	return t.code === "level_too_low" ? S("level") : t.code === "malformed_query" && t.detail || e(t);
+function F(t) {
+	return t.code === "level_too_low" ? w("level") : t.code === "malformed_query" && t.detail || e(t);
 }
 // src/admin/audit/AuditPage.tsx
-function P() {
+function I() {
 	let e = function(e) {
-		let t = Object.fromEntries(D.flatMap((t) => e[t] ? [[t, e[t]]] : []));
-		return t.from &&= A(t.from, 0), t.to &&= A(t.to, 1), t;
-	}(u.value), t = JSON.stringify(e), n = i(0), r = g(N), a = () => r.run(async () => x(await M(e), "audit.csv"));
-	return f(y, {
-		title: v("page.audit"),
+		let t = Object.fromEntries(k.flatMap((t) => e[t] ? [[t, e[t]]] : []));
+		return t.from &&= M(t.from, 0), t.to &&= M(t.to, 1), t;
+	}(f.value), t = JSON.stringify(e), n = i(0), r = v(F), a = () => r.run(async () => C(await P(e), "audit.csv"));
+	return m(x, {
+		title: b("page.audit"),
 		class: "audit",
-		actions: f(o, {
+		actions: m(o, {
 			disabled: r.busy.value,
 			onClick: () => void a(),
-			children: S("export")
+			children: w("export")
 		}),
 		children: [
-			f(F, {
+			m(L, {
 				isFiltered: Object.keys(e).length > 0,
 				onSearch: () => n.value += 1
 			}),
-			r.error.value && f(_, {
+			r.error.value && m(y, {
 				kind: "error",
 				children: r.error.value
 			}),
-			f(I, { query: e }, `${n.value}${t}`)
+			m(R, { query: e }, `${n.value}${t}`)
 		]
 	});
 }
-function F({ isFiltered: e, onSearch: r }) {
+function L({ isFiltered: e, onSearch: r }) {
 	let a = i(!1), s = (e) => {
-		let t = Object.fromEntries(D.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: n, to: i } = t;
-		a.value = !!n && !!i && i < n, a.value || (h(t, { step: !0 }), r());
-	}, c = (e) => {
-		let t = u.value[e] ?? "";
-		return {
-			name: e,
-			key: `${e}=${t}`,
-			defaultValue: t,
-			autocomplete: "off",
-			spellcheck: !1
-		};
-	};
-	return f(n, { children: [f("form", {
+		let t = Object.fromEntries(k.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: n, to: i } = t;
+		a.value = !!n && !!i && i < n, a.value || (_(t, { step: !0 }), r());
+	}, u = (e) => ({
+		name: e,
+		defaultValue: f.value[e] ?? "",
+		autocomplete: "off",
+		spellcheck: !1
+	}), d = c(null);
+	return l(() => d.current?.reset(), [f.value]), m(n, { children: [m("form", {
+		ref: d,
 		class: "admin-toolbar",
-		"aria-label": S("filter.label"),
+		"aria-label": w("filter.label"),
 		onSubmit: (e) => {
 			e.preventDefault(), s(new FormData(e.currentTarget));
 		},
 		children: [
-			f(t, {
-				label: S("filter.from"),
+			m(t, {
+				label: w("filter.from"),
 				type: "date",
 				min: "1970-01-02",
-				...c("from")
+				...u("from")
 			}),
-			f(t, {
-				label: S("filter.to"),
+			m(t, {
+				label: w("filter.to"),
 				type: "date",
 				min: "1970-01-02",
-				...c("to")
+				...u("to")
 			}),
-			f(t, {
-				label: S("actor"),
-				...c("actor")
+			m(t, {
+				label: w("actor"),
+				...u("actor")
 			}),
-			f(t, {
-				label: S("action"),
-				...c("action")
+			m(t, {
+				label: w("action"),
+				...u("action")
 			}),
-			f(t, {
-				label: S("object"),
-				hint: S("object.hint"),
-				...c("object")
+			m(t, {
+				label: w("object"),
+				hint: w("object.hint"),
+				...u("object")
 			}),
-			f(o, {
+			m(o, {
 				type: "submit",
 				primary: !0,
-				children: S("filter.go")
+				children: w("filter.go")
 			}),
-			e && f(b, {
+			e && m(S, {
 				class: "button",
 				to: { page: "audit" },
-				children: S("filter.clear")
+				children: w("filter.clear")
 			})
 		]
-	}), a.value && f(_, {
+	}), a.value && m(y, {
 		kind: "error",
-		children: S("filter.order")
+		children: w("filter.order")
 	})] });
 }
-function I({ query: e }) {
-	let t = s(() => j(e), ""), r = i([]), a = g(N), c = t.data.value ? [t.data.value, ...r.value] : [], l = c.flatMap((e) => e.entries), u = c.at(-1)?.cursor, d = (t) => a.run(async () => r.value = [...r.value, await j(e, t)]);
-	if (t.problem.value) return f(_, {
+function R({ query: e }) {
+	let t = s(() => N(e), ""), r = i([]), a = v(F), c = t.data.value ? [t.data.value, ...r.value] : [], l = c.flatMap((e) => e.entries), u = c.at(-1)?.cursor, d = (t) => a.run(async () => r.value = [...r.value, await N(e, t)]);
+	if (t.problem.value) return m(y, {
 		kind: "error",
-		children: N(t.problem.value.details)
+		children: F(t.problem.value.details)
 	});
-	let p = S(c.length === 0 ? "loading" : u ? "noneYet" : "none");
-	return f(n, { children: [
-		l.length > 0 && f(w, { entries: l }),
-		a.error.value && f(_, {
+	let f = w(c.length === 0 ? "loading" : u ? "noneYet" : "none");
+	return m(n, { children: [
+		l.length > 0 && m(E, { entries: l }),
+		a.error.value && m(y, {
 			kind: "error",
 			children: a.error.value
 		}),
-		f("div", {
+		m("div", {
 			class: "row audit-end",
-			children: [u && f(o, {
+			children: [u && m(o, {
 				onClick: () => void d(u),
-				children: S("more")
-			}), f("p", {
+				children: w("more")
+			}), m("p", {
 				class: "soft",
 				role: "status",
-				children: a.busy.value ? S("loading") : l.length > 0 ? S("shown", { number: l.length }) : p
+				children: a.busy.value ? w("loading") : l.length > 0 ? w("shown", { number: l.length }) : f
 			})]
 		})
 	] });
 }
-export { P as default };
+export { I as default };
