@@ -49,6 +49,7 @@ impl Run {
         Ok(Self { node, started, mask })
     }
 
+    /// Identifies the store of the node.
     pub fn store(&self) -> &str {
         &self.started.store
     }
