@@ -55,8 +55,9 @@ async fn expect_filters(node: &crate::support::Node, archive: &Path, records: &V
     let all = records["records"].as_array().expect("a list");
     let (from, to) =
         (all[29]["started"].as_str().expect("a time"), all[9]["started"].as_str().expect("a time"));
-    let count = all[10..30].iter().filter(|record| record["service"] == "support").count();
-    let arguments = format!("export --from {from} --to {to} --service support");
+    let service = all[20]["service"].as_str().expect("a service");
+    let count = all[10..30].iter().filter(|record| record["service"] == service).count();
+    let arguments = format!("export --from {from} --to {to} --service {service}");
     assert_eq!(
         expect(node, archive, &arguments, 0, &[]).await,
         format!("Conversations: {count}\nFiles: 0\n")

@@ -108,10 +108,22 @@ async fn change(node: &Node, content: &Content) {
     let first = notes["notes"].as_array().and_then(|notes| notes.last()).expect("a note");
     assert_eq!(first["text"], "First note", "{note}");
     let deleted =
-        admin(node, "DELETE", &format!("/v1/contacts/{kim}/notes/{}", text(&first["id"]))).send().await;
+        admin(node, "DELETE", &format!("/v1/contacts/{kim}/notes/{}", text(&first["note_id"]))).send().await;
     assert!(deleted.status < 300, "{}", deleted.text);
     post(node, &format!("/v1/contacts/{kim}/merge"), json!({"from": contact_of(node, &new).await})).await;
     post(node, &format!("/v1/sessions/{held}/identify"), json!({"contact_id": kim})).await;
+}
+
+/// The value without the stamps of links, which each store counts by itself.
+fn portable(value: Value) -> Value {
+    match value {
+        Value::Array(items) => items.into_iter().map(portable).collect(),
+        Value::Object(mut fields) => {
+            fields.remove("contact_stamp");
+            Value::Object(fields.into_iter().map(|(name, value)| (name, portable(value))).collect())
+        }
+        other => other,
+    }
 }
 
 async fn expect_same(source: &Node, target: &Node, content: &Content) {
@@ -122,15 +134,16 @@ async fn expect_same(source: &Node, target: &Node, content: &Content) {
         format!("/v1/contacts/{kim}/notes"),
         format!("/v1/contacts/{kim}/history"),
         format!("/v1/threads/{}", thread[1]),
-        format!("/v1/records/{held}"),
         "/v1/records?contact.email=kim@example.com".to_owned(),
         "/v1/contacts?email=kim@example.com".to_owned(),
         "/v1/admin/holds".to_owned(),
     ];
     for path in paths {
-        assert_eq!(get(target, &path).await, get(source, &path).await, "{path}");
+        assert_eq!(portable(get(target, &path).await), portable(get(source, &path).await), "{path}");
     }
-    let download = admin(target, "GET", &format!("/v1/sessions/{}/files/{file}", thread[0])).send().await;
+    assert_eq!(contact_of(target, held).await, contact_of(source, held).await);
+    let link = get(target, &format!("/v1/sessions/{}/files/{file}", thread[0])).await;
+    let download = ask("GET", &format!("{}{}", target.staff(), text(&link["url"]))).send().await;
     assert_eq!(download.text, "file content");
 }
 
