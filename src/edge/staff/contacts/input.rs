@@ -22,6 +22,7 @@ pub struct Sanitizer<'a> {
 }
 
 impl<'a> Sanitizer<'a> {
+    /// Applies the masks of these units' services.
     pub fn new(center: &'a Center, units: &'a [String]) -> Self {
         let mut seen = BTreeSet::new();
         let services = center.services.values().filter(|service| units.contains(&service.unit));
@@ -43,6 +44,7 @@ impl<'a> Sanitizer<'a> {
         self.mask("", lines(text).trim())
     }
 
+    /// The attributes with their values cleaned and masked.
     pub fn attributes(&self, attributes: Option<BTreeMap<String, String>>) -> BTreeMap<String, String> {
         let sanitize =
             |(key, value): (String, String)| (self.mask("", &line(&key)), self.mask(&key, &lines(&value)));

@@ -26,6 +26,9 @@ const POLL_EVERY: Duration = Duration::from_millis(100);
 /// Milliseconds by which the statistics of a working day may reach beyond its events.
 const DAY_MARGIN: i64 = 3_600_000;
 
+/// The most events that an imported marker may count. An erasure reads every segment up to that number.
+const MARKER_EVENTS_MAX: u64 = 1 << 24;
+
 const HELD: &str = "it was erased, but a legal hold protects this store's copy";
 
 impl Import<'_> {
@@ -115,12 +118,16 @@ fn is_same_day(body: &ErasedBody, events: &[StoredEvent]) -> bool {
 }
 
 fn stub(body: &ErasedBody) -> Result<Option<Head>, Failure> {
+    if body.marker.events > MARKER_EVENTS_MAX {
+        return Err(rejected(format!("its marker counts more than {MARKER_EVENTS_MAX} events")));
+    }
     let head = match (&body.id, &body.stub) {
         (JournalId::Session(session), Some(stub)) => decode_head(*session, stub).map_err(rejected)?,
         (JournalId::Agent(_, 1..), None) => return Ok(None),
         _ => return Err(rejected(Invalid::Kind)),
     };
     let longest = head.service.len().max(head.unit.len()).max(head.channel.as_ref().map_or(0, String::len));
-    let is_valid = PLAUSIBLE.contains(&head.started) && longest <= NAME_BYTES;
-    if is_valid { Ok(Some(head)) } else { Err(rejected("its time or one of its names is out of range")) }
+    let is_valid =
+        PLAUSIBLE.contains(&head.started) && longest <= NAME_BYTES && head.seq.0 <= MARKER_EVENTS_MAX;
+    if is_valid { Ok(Some(head)) } else { Err(rejected("its time, length or a name is out of range")) }
 }

@@ -25,6 +25,7 @@ use crate::types::{AgentId, JournalId, SessionId};
 /// The pauses, in milliseconds, while an owner loads and claims a journal.
 const OWNER_PAUSES: [u64; 5] = [10, 40, 150, 500, 1_500];
 
+/// Reads journals from their records, or else from their owners.
 #[derive(Clone)]
 pub struct NodeSource {
     pub services: Arc<NodeServices>,
