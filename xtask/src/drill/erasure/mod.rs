@@ -18,6 +18,7 @@ use super::reports::{expect_none, restart, start, write_center};
 use super::{folder, stage};
 use crate::bench::machine::{now, pause};
 use crate::bench::report::Report;
+use crate::bench::server::http::Answer;
 use crate::cluster::Program;
 use crate::cluster::store::Store;
 use crate::cluster::whole::Cluster;
@@ -83,8 +84,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     request::verify_certificate(&drill, &erasure, &mut report)?;
     drill.check_others(&people, &mut report)?;
     drill.check_gone("the contact's canaries", &VICTIM, &mut report)?;
-    let held = drill.admin.get(&format!("/v1/records/{}", people.held))?;
-    ensure!(held.to_string().contains(HELD), "the held conversation has lost its text: {held}");
+    let held = drill.transcript(&people.held)?;
+    ensure!(held.body.contains(HELD), "the held conversation has lost its text: {}", held.body);
 
     eprintln!("--- release the hold");
     request::release(&drill, text(&hold["hold"]["id"]), &erasure)?;
@@ -127,6 +128,11 @@ impl Drill<'_> {
         Ok(printed)
     }
 
+    fn transcript(&self, session: &str) -> anyhow::Result<Answer> {
+        let path = format!("/v1/records/{session}/transcript");
+        self.admin.send(&path, ("authorization", &self.admin.bearer()), None)
+    }
+
     fn totals(&self, [from, to]: &[String; 2]) -> anyhow::Result<[Value; METRICS.len()]> {
         let report = self.admin.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=service"))?;
         Ok(METRICS.map(|metric| report["total"]["metrics"][metric].clone()))
@@ -146,6 +152,10 @@ impl Drill<'_> {
     fn wait_for_search(&self, people: &People) -> anyhow::Result<()> {
         eprintln!("--- wait for the search indexes");
         wait_until(|| {
+            let items = self.admin.get(&format!("/v1/contacts/items?q={}", VICTIM[0]))?;
+            Ok((items["total"] != 1).then(|| format!("the search for the contact's item finds {items}")))
+        })?;
+        wait_until(|| {
             let hits = places::search_hits(self, VICTIM[0])?;
             let is_indexed = hits.iter().all(|hits| *hits >= u64::from(people.closed));
             Ok((!is_indexed).then(|| format!("the nodes find {hits:?} of {} conversations", people.closed)))
@@ -158,8 +168,8 @@ impl Drill<'_> {
         let mut wrong = Vec::new();
         for (sessions, expected) in [(&people.victim, 410), (&people.bystanders, 200)] {
             for session in sessions {
-                let (status, body) = self.admin.request(&format!("/v1/records/{session}"), None)?;
-                if status != expected || (status == 200 && !body.to_string().contains(BYSTANDER)) {
+                let Answer { status, body } = self.transcript(session)?;
+                if status != expected || (status == 200 && !body.contains(&format!("I am {BYSTANDER}"))) {
                     wrong.push(format!(
                         "{session} has status {status} instead of {expected}, or lacks its text"
                     ));
