@@ -35,7 +35,7 @@ pub use diff::{Diff, DiffLine, Hunk, LineKind};
 pub use edit::{Edit, Finding};
 pub use graph::{Branch, BranchKind, Graph, GraphStep};
 pub use restore::Overwrite;
-pub use review::{Proposal, Report, Review};
+pub use review::{Proposal, Report, Review, retention_delay_warning};
 pub use schema::SectionKind;
 pub use snapshot::{Entry, EntryDetail, EntryPage, SectionSummary, Snapshot};
 pub use values::ConfigTable;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_core::center::version::text_hash;
-use holdfast_core::center::{self, Difference, Origin, Problem};
+use holdfast_core::center::{self, Center, Difference, Origin, Problem, RETENTION_DELAY, write_duration};
 use holdfast_core::limits::{CENTER_BYTES, PROBLEMS_MAX};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -129,6 +129,7 @@ impl Proposal {
                 Some(Finding { path: change.path.clone(), ..Finding::new(change.warning()?) })
             },
         ));
+        warnings.splice(0..0, retention_delay_warning(old, new));
         warnings.truncate(PROBLEMS_MAX);
         let flows = self.edits().iter().filter(|edit| edit.toml.is_some());
         let report = Report {
@@ -152,7 +153,8 @@ impl Proposal {
         for (finding, problem) in findings.iter_mut().zip(problems) {
             let flow = finding.edit.map(|index| &self.edits()[index]).filter(|edit| edit.toml.is_some());
             let start = flow.and_then(|edit| edited.flow_lines.get(&edit.name));
-            finding.line = start.and_then(|(first, cut)| Some(problem.line.checked_sub(*first)? + cut + 1));
+            finding.line = start
+                .and_then(|(first, cut)| Some(line_of(problem, &edited.text).checked_sub(*first)? + cut + 1));
         }
         findings
     }
@@ -199,4 +201,40 @@ fn changed_comments<'a>(edit: &'a Edit, base: &'a Snapshot, current: &'a Snapsho
     let [from, to] = [base, current].map(|version| values::get(&version.outline.values, &path));
     let is_changed = from == to && base.entry_text(&path) != current.entry_text(&path);
     is_changed.then(|| Delta { section: "flow", name: &edit.name, key: Vec::new(), from, to })
+}
+
+/// A warning if `new` shortens the time in which a retention period can be corrected.
+#[must_use]
+pub fn retention_delay_warning(old: &Center, new: &Center) -> Option<Finding> {
+    let [from, to] = [old, new]
+        .map(|center| center.privacy.as_ref().map_or(RETENTION_DELAY, |privacy| privacy.retention_delay));
+    (to < from).then(|| Finding {
+        path: "privacy.retention_delay".to_owned(),
+        ..Finding::new(format!(
+            "the shorter delay applies at once: new, shorter and pending retention periods start to delete \
+             data after {} instead of {}",
+            write_duration(to),
+            write_duration(from)
+        ))
+    })
+}
+
+/// The line of a problem. The parser reports a wrong jump at the header of its step, so this looks for the
+/// target among the step's `on` and `next` keys.
+fn line_of(problem: &Problem, text: &str) -> usize {
+    let is_about_jump = problem.key.rsplit('.').next() == Some("next");
+    let Some(target) = problem.message.split('`').nth(1).filter(|_| is_about_jump) else {
+        return problem.line;
+    };
+    let is_jump = |line: &str| line.split(['=', '.', ']']).any(|key| matches!(key.trim(), "on" | "next"));
+    let quoted = [format!("\"{target}\""), format!("'{target}'")];
+    text.lines()
+        .map(str::trim_start)
+        .zip(1..)
+        .skip(problem.line)
+        .take_while(|(line, _)| !line.starts_with("[["))
+        .filter(|(line, _)| !line.starts_with('#'))
+        .skip_while(|(line, _)| !is_jump(line))
+        .find(|(line, _)| quoted.iter().any(|name| line.contains(name.as_str())))
+        .map_or(problem.line, |(_, number)| number)
 }

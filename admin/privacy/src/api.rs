@@ -189,7 +189,7 @@ pub struct ErasureKey {
 }
 
 /// The data that a retention rule deletes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RetentionKind {
     Conversations,
@@ -268,14 +268,18 @@ pub struct DateConfirmation {
     pub date: String,
 }
 
-/// How many conversations a new or shorter `keep` would delete.
+/// How much existing data a new or shorter period would delete.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct RetentionEstimate {
-    pub service: String,
+    pub kind: RetentionKind,
+    /// The service, for `conversations`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub service: Option<String>,
     pub keep: String,
-    /// Conversations that started more than `keep` ago. It includes open, held and erased ones.
-    pub conversations: u64,
-    /// Whether counting stopped at 100,000.
+    /// An upper bound as of now, unless `capped` is set. It includes data that is held or still in use.
+    pub count: u64,
+    /// Whether counting stopped early, so that more may be deleted.
     pub capped: bool,
     /// When deletion would begin.
     #[schema(format = DateTime)]
@@ -284,12 +288,19 @@ pub struct RetentionEstimate {
 
 impl fmt::Display for RetentionEstimate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { service, keep, conversations, capped, effective_at } = self;
-        let about = if *capped { "at least" } else { "about" };
+        let Self { kind, service, keep, count, capped, effective_at } = self;
+        let (key, data) = match kind {
+            RetentionKind::Conversations => ("keep", "conversations"),
+            RetentionKind::Contacts => ("contacts_keep", "contacts without conversations"),
+            RetentionKind::AgentDays => ("agent_days_keep", "agents' working days"),
+            RetentionKind::Audit => ("audit_keep", "audit entries"),
+        };
+        let table = service.as_ref().map_or_else(|| "privacy".to_owned(), |name| format!("service.{name}"));
+        let bound = if *capped { "counting stopped at" } else { "up to" };
         write!(
             f,
-            "service.{service}: keep = \"{keep}\" deletes {about} {conversations} existing conversations \
-             (estimate), starting at {effective_at}"
+            "{table}: {key} = \"{keep}\" deletes existing {data} (estimate: {bound} {count}), \
+             starting at {effective_at}"
         )
     }
 }

@@ -235,7 +235,9 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
         String::from_utf8_lossy(&node.command_line(&[command, "git.toml"]).await.stderr).into_owned()
     };
     let (diff, apply) = (warnings("diff").await, warnings("apply").await);
-    for expected in ["service.short: keep = \"30d\" deletes about 0", "contacts_keep"] {
+    for expected in
+        ["service.short: keep = \"30d\" deletes existing conversations (estimate: up to 0)", "contacts_keep"]
+    {
         assert!(diff.contains(expected) && apply.contains(expected), "{diff}\n{apply}");
     }
     assert!(apply.contains("2 by key:tests") && apply.contains("Change nick of agent ann"), "{apply}");

@@ -217,3 +217,13 @@ fn five_thousand_agents_are_paged_searched_and_edited() {
     assert_eq!(find("agent-4711@"), [name(4_711)]);
     assert!(find("c2FsdHNhbHQ").is_empty(), "a search must not reveal a hash");
 }
+
+#[test]
+fn only_a_shorter_retention_delay_gets_a_warning() {
+    for (delay, expected) in [("0s", 1), ("1d", 0), ("2d", 0)] {
+        let edits = json!([{ "section": "privacy", "set": { "retention_delay": delay } }]);
+        let report = review(&center(""), &proposal(edits)).report;
+        let found = report.warnings.iter().filter(|warning| warning.path == "privacy.retention_delay");
+        assert_eq!((report.errors.len(), found.count()), (0, expected), "{delay}");
+    }
+}

@@ -99,6 +99,8 @@ fn an_error_has_its_line_in_the_flow() {
     let base = center(FLOW);
     for (text, line, message) in [
         (format!("\n\n{}", FLOW.replace("queue = \"q\"", "queue = \"x\"")), Some(12), "no queue `x`"),
+        (FLOW.replace("Nothing = \"bye\"", "Nothing = \"nope\""), Some(6), "no step `nope`"),
+        (FLOW.replace("next = \"closed\"", "next = 'nope'"), Some(11), "no step `nope`"),
         (FLOW.replace("\"Bye\"", "Bye"), Some(15), "invalid TOML"),
         (FLOW.replace("flow.main", "flow.other"), None, "[[flow.main]]"),
         (format!("{FLOW}[key.mine]\n"), None, "[[flow.main]]"),

@@ -12,7 +12,7 @@ use super::batch::BATCH;
 use crate::holds::Coverage;
 use crate::retention::lists::{MonthList, months};
 use crate::rows::{Cause, FinishedMonth, Rule, Scope, State, Subject};
-use crate::{DAY, PrivacyError, Result, concurrently};
+use crate::{DAY, Privacy, PrivacyError, Result, concurrently};
 
 /// List rows per read.
 const PAGE: usize = 500;
@@ -180,7 +180,7 @@ impl<'a> Walk<'a> {
     async fn agent_days(&mut self, cutoff: Time) -> Result<()> {
         let (job, mut verdicts) = (self.job, Vec::new());
         for agent in job.privacy.source.agents().await? {
-            match job.expired_days(&agent, cutoff).await {
+            match job.privacy.expired_days(&agent, cutoff, usize::MAX).await {
                 Ok(days) => verdicts.extend(days.into_iter().map(|day| Ok(Verdict::Expired(day)))),
                 Err(error) => self.fail(&error),
             }
@@ -251,10 +251,17 @@ impl Job {
         let subject = Subject::Contact { contact: id, keep: Vec::new(), unused_since: Some(cutoff) };
         Ok(Verdict::Expired((subject, cutoff.moved(-1))))
     }
+}
 
+impl Privacy {
     /// An agent's days that ended before the cutoff, except the newest archived one: the next day starts from
-    /// it.
-    async fn expired_days(&self, agent: &AgentId, cutoff: Time) -> Result<Vec<Expired>> {
+    /// it. Returns at most `limit`.
+    pub(crate) async fn expired_days(
+        &self,
+        agent: &AgentId,
+        cutoff: Time,
+        limit: usize,
+    ) -> Result<Vec<(Subject, Time)>> {
         let (mut run, mut days) = (self.first_unerased_day(agent).await?, Vec::new());
         let mut proof = self.day_proof(agent, run).await?;
         while let Some(current) = proof {
@@ -266,7 +273,7 @@ impl Job {
                         agent.0
                     ))
                 })?;
-                if proof.is_none() || day.last_at() >= cutoff {
+                if proof.is_none() || days.len() >= limit || day.last_at() >= cutoff {
                     break;
                 }
                 days.push((Subject::AgentDay { agent: agent.clone(), run }, day.last_at()));
@@ -292,6 +299,6 @@ impl Job {
     }
 
     async fn day_proof(&self, agent: &AgentId, run: u32) -> Result<Option<Proof>> {
-        Ok(reading::proof(&*self.privacy.source.rows(), &JournalId::Agent(agent.clone(), run)).await?)
+        Ok(reading::proof(&*self.source.rows(), &JournalId::Agent(agent.clone(), run)).await?)
     }
 }

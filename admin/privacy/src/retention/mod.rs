@@ -1,26 +1,20 @@
 //! The state of retention as admins see and change it. The passes are in `job`.
 
+mod estimate;
 pub(crate) mod lists;
 pub(crate) mod rules;
 
 use bytes::Bytes;
-use holdfast_core::center::{Center, write_duration};
-use holdfast_core::limits::STORE_PAGE_ROWS;
+use holdfast_core::center::write_duration;
 use holdfast_core::shard::next_record_month;
 use holdfast_core::store::reading;
 use holdfast_core::store::rows::Table;
 use holdfast_core::types::Time;
 
-use self::lists::{MonthList, months};
 use self::rules::Rules;
-use crate::api::{
-    PendingRetention, RetentionEstimate, RetentionKind, RetentionPass, RetentionRule, RetentionStatus,
-};
+use crate::api::{PendingRetention, RetentionKind, RetentionPass, RetentionRule, RetentionStatus};
 use crate::rows::{Pass, RULES, Rule, Scope, State, decode};
 use crate::{DAY, Privacy, PrivacyError, Result, text};
-
-/// An estimate stops counting here.
-const ESTIMATE_MAX: u64 = 100_000;
 
 /// The time before which data with this period has expired.
 pub(crate) const fn cutoff(now: Time, keep: u64) -> Time {
@@ -35,13 +29,18 @@ impl From<Pass> for RetentionPass {
     }
 }
 
-fn describe(scope: Scope, rule: &Rule, delay: u64) -> RetentionRule {
-    let (kind, service) = match scope {
+/// A scope as the API names it.
+fn kind_and_service(scope: Scope) -> (RetentionKind, Option<String>) {
+    match scope {
         Scope::Service(service) => (RetentionKind::Conversations, Some(service)),
         Scope::Contacts => (RetentionKind::Contacts, None),
         Scope::AgentDays => (RetentionKind::AgentDays, None),
         Scope::Audit => (RetentionKind::Audit, None),
-    };
+    }
+}
+
+fn describe(scope: Scope, rule: &Rule, delay: u64) -> RetentionRule {
+    let (kind, service) = kind_and_service(scope);
     let pending = rule.pending.map(|pending| PendingRetention {
         keep: write_duration(pending.keep),
         effective_at: text::timestamp(pending.since.plus(delay)),
@@ -114,42 +113,5 @@ impl Privacy {
             }))
         };
         self.update(Scope::Service(service.to_owned()).key(), reset).await.map(drop)
-    }
-
-    /// For each service whose `keep` is new or shorter in `new`: how many conversations that would delete.
-    pub async fn estimate(&self, old: &Center, new: &Center) -> Result<Vec<RetentionEstimate>> {
-        let (now, mut estimates) = (self.now(), Vec::new());
-        for (name, service) in &new.services {
-            let previous = old.services.get(name).and_then(|service| service.keep);
-            let Some(keep) = service.keep.filter(|keep| previous != Some(*keep)) else { continue };
-            let in_effect =
-                self.read::<Rule>(Scope::Service(name.clone()).key()).await?.and_then(|rule| rule.keep);
-            if in_effect.is_some_and(|in_effect| in_effect <= keep) {
-                continue;
-            }
-            let count =
-                self.count(name, (in_effect.map(|keep| cutoff(now, keep)), cutoff(now, keep))).await?;
-            estimates.push(RetentionEstimate {
-                service: name.clone(),
-                keep: write_duration(keep),
-                conversations: count.min(ESTIMATE_MAX),
-                capped: count >= ESTIMATE_MAX,
-                effective_at: text::timestamp(now.plus(rules::delay(new))),
-            });
-        }
-        Ok(estimates)
-    }
-
-    async fn count(&self, service: &str, range: (Option<Time>, Time)) -> Result<u64> {
-        let (rows, mut count) = (self.source.rows(), 0);
-        for month in months(range.1).into_iter().rev() {
-            let mut list = MonthList::new(service, month, range, STORE_PAGE_ROWS);
-            while count < ESTIMATE_MAX
-                && let Some(page) = list.next(&*rows).await?
-            {
-                count += page.len() as u64;
-            }
-        }
-        Ok(count)
     }
 }

@@ -46,12 +46,21 @@ pub fn delay(center: &Center) -> u64 {
     center.privacy.as_ref().map_or(RETENTION_DELAY, |privacy| privacy.retention_delay)
 }
 
-/// Whether the configuration sets any period.
-pub fn has_periods(center: &Center) -> bool {
-    scopes(center).any(|scope| matches!(configured(center, &scope), Configured::Period(_)))
+/// The period that the configuration sets for a scope.
+pub fn period(center: &Center, scope: &Scope) -> Option<u64> {
+    match configured(center, scope) {
+        Configured::Period(keep) => Some(keep),
+        Configured::Forever | Configured::Absent => None,
+    }
 }
 
-fn scopes(center: &Center) -> impl Iterator<Item = Scope> {
+/// Whether the configuration sets any period.
+pub fn has_periods(center: &Center) -> bool {
+    scopes(center).any(|scope| period(center, &scope).is_some())
+}
+
+/// Everything for which the configuration can set a period.
+pub fn scopes(center: &Center) -> impl Iterator<Item = Scope> {
     center.services.keys().cloned().map(Scope::Service).chain([
         Scope::Contacts,
         Scope::AgentDays,

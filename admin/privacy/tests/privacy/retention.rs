@@ -7,6 +7,7 @@ use holdfast_core::center::{Source, parse};
 use holdfast_core::runtime::Runtime;
 use holdfast_core::store::reading::Proof;
 use holdfast_core::types::{AgentId, JournalId, MessageId};
+use holdfast_privacy::api::{RetentionEstimate, RetentionKind};
 use holdfast_privacy::{JobEvent, PrivacyError};
 
 use super::world::{DAY, HOUR, START, World, center, contact_hold, of_session, session_hold};
@@ -169,6 +170,8 @@ async fn agents_days_expire_except_the_newest_and_so_do_audit_entries() {
         work(run).await;
     }
     world.wait(2).await;
+    let days = estimate_of(&world, "agent_days_keep = '1s'").await;
+    assert_eq!((days.kind, days.count, days.capped), (RetentionKind::AgentDays, 2, false));
     world.configure(center("", &format!("{AT_ONCE}\nagent_days_keep = '1s'\naudit_keep = '30d'"))).await;
     let _job = world.start_job();
     assert_eq!(world.finished_pass().await.agent_days, 2);
@@ -193,7 +196,7 @@ async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
     let estimate = async |keep: &str| {
         let new = parse(&[Source { name: "center.toml", text: &center(keep, "") }]).unwrap();
         let estimates = world.privacy.estimate(&world.router.center(), &new).await.unwrap();
-        estimates.iter().map(|estimate| estimate.conversations).collect::<Vec<_>>()
+        estimates.iter().map(|estimate| estimate.count).collect::<Vec<_>>()
     };
     assert_eq!(estimate("keep = '1d'").await, [3]);
     assert_eq!(estimate("keep = '30d'").await, [2]);
@@ -206,4 +209,24 @@ async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
     for keep in ["", "keep = '30d'", "keep = '31d'"] {
         assert!(estimate(keep).await.is_empty(), "{keep}");
     }
+}
+
+/// The estimate for one key of `[privacy]`.
+async fn estimate_of(world: &World, privacy: &str) -> RetentionEstimate {
+    let new = parse(&[Source { name: "center.toml", text: &center("", privacy) }]).unwrap();
+    world.privacy.estimate(&world.router.center(), &new).await.unwrap().pop().unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn contacts_and_audit_entries_are_estimated() {
+    let world = World::new().await;
+    world.chat("support", "ada").await;
+    world.clock.skip(40 * DAY);
+    world.chat("support", "bob").await;
+    let contacts = estimate_of(&world, "contacts_keep = '30d'").await;
+    assert_eq!((contacts.kind, contacts.count, contacts.capped), (RetentionKind::Contacts, 1, false));
+    let text = contacts.to_string();
+    assert!(text.starts_with("privacy: contacts_keep = \"30d\"") && text.contains("up to 1)"), "{text}");
+    let audit = estimate_of(&world, "audit_keep = '30d'").await;
+    assert_eq!((audit.kind, audit.count, audit.capped), (RetentionKind::Audit, 0, false));
 }

@@ -33,14 +33,17 @@ struct Change {
     text: String,
 }
 
-/// Prints how many conversations each new or shorter retention period would delete.
+/// Prints what each new or shorter retention period would delete, and warns of a shorter delay.
 pub async fn warn_of_retention(node: &Node, center: &Center, text: &str) {
-    if center.services.values().all(|service| service.keep.is_none()) {
+    if center.privacy.is_none() && center.services.values().all(|service| service.keep.is_none()) {
         return;
     }
     match node.post_text::<RetentionEstimates>("/v1/admin/config/retention-estimate", text.to_owned()).await {
-        Ok(estimates) => estimates.retention.iter().for_each(|estimate| eprintln!("warning: {estimate}")),
-        Err(error) => eprintln!("warning: the node cannot estimate what `keep` would delete: {error:#}"),
+        Ok(RetentionEstimates { retention, warnings }) => {
+            let lines = warnings.into_iter().chain(retention.iter().map(ToString::to_string));
+            lines.for_each(|line| eprintln!("warning: {line}"));
+        }
+        Err(error) => eprintln!("warning: the node cannot estimate what retention would delete: {error:#}"),
     }
 }
 

@@ -224,7 +224,7 @@ async function entryActions(ann, cy, cluster) {
   await ann.press("Delete");
   await ann.edit("Services", "support");
   await ann.field("Keep conversations for").fill("30");
-  await ann.change().getByText("keeping conversations for 30 days permanently deletes about 0").waitFor();
+  await ann.change().getByText("conversations older than 30 days are permanently deleted").waitFor();
   await ann.apply(9);
   await ann.page.getByText("conversations of support are deleted after 30 days").waitFor();
   await ann.page.setViewportSize({ width: 420, height: 800 });

@@ -19,14 +19,14 @@ export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entr
     <>
       <Findings kind="error" findings={errors} entries={entries} />
       {outcome.removes_own_access && <Notice kind="warning">{t("change.ownAccess")}</Notice>}
-      {retention.map(({ service, keep, conversations: count, capped, effective_at }) => (
-        <Notice key={service} kind="warning">
-          {t(capped ? "retention.atLeast" : "retention.estimate", {
+      {retention.map(({ kind, service = "", keep, count, capped, effective_at }) => (
+        <Notice key={`${kind} ${service}`} kind="warning">
+          {t(`retention.deletes.${kind}`, {
             service,
-            count,
             keep: valueText({ "x-kind": "duration" }, keep),
             time: fullTime(effective_at),
-          })}
+          })}{" "}
+          {t(capped ? "retention.capped" : "retention.estimate", { count })}
         </Notice>
       ))}
       {regained_access.length > 0 && (

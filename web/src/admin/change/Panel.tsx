@@ -60,7 +60,8 @@ function Idle({ draft }: { draft: Draft }) {
   useEffect(() => {
     if (document.activeElement === document.body) result.current?.focus();
   }, [applied]);
-  if (!applied) return <p class="soft">{t(isReadOnly.value ? "readOnly" : "change.none")}</p>;
+  if (!applied || applied.outcome.version < activeVersion.value)
+    return <p class="soft">{t(isReadOnly.value ? "readOnly" : "change.none")}</p>;
   const { version, applied: isNew } = applied.outcome;
   return (
     <>

@@ -69,10 +69,12 @@ export default {
   },
 
   "retention.title": "Anstehende Änderungen der Aufbewahrung",
-  "retention.estimate":
-    "Service {service}: Eine Aufbewahrung von {keep} löscht ab {time} etwa {count} vorhandene Gespräche endgültig (Schätzung).",
-  "retention.atLeast":
-    "Service {service}: Eine Aufbewahrung von {keep} löscht ab {time} mindestens {count} vorhandene Gespräche endgültig (Schätzung).",
+  "retention.deletes.conversations": "Service {service}: Ab {time} werden Gespräche endgültig gelöscht. Frist: {keep}.",
+  "retention.deletes.contacts": "Ab {time} werden Kontakte ohne Gespräche endgültig gelöscht. Frist: {keep}.",
+  "retention.deletes.agent_days": "Ab {time} werden Arbeitstage der Agenten endgültig gelöscht. Frist: {keep}.",
+  "retention.deletes.audit": "Ab {time} werden Audit-Einträge endgültig gelöscht. Frist: {keep}.",
+  "retention.estimate": "Derzeit betroffen (Schätzung): bis zu {count}.",
+  "retention.capped": "Die Schätzung hat bei {count} aufgehört zu zählen; es können mehr betroffen sein.",
   "retention.conversations": "Ab {time} werden Gespräche von {service} gelöscht. Frist: {keep}.",
   "retention.contacts": "Ab {time} werden Kontakte ohne Gespräche gelöscht. Frist: {keep}.",
   "retention.agent_days": "Ab {time} werden die Journale der Agenten gelöscht. Frist: {keep}.",

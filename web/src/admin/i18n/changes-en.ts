@@ -67,10 +67,12 @@ export default {
   },
 
   "retention.title": "Pending retention changes",
-  "retention.estimate":
-    "Service {service}: keeping conversations for {keep} permanently deletes about {count} existing ones (estimate), from {time}.",
-  "retention.atLeast":
-    "Service {service}: keeping conversations for {keep} permanently deletes at least {count} existing ones (estimate), from {time}.",
+  "retention.deletes.conversations": "Service {service}: from {time}, conversations older than {keep} are permanently deleted.",
+  "retention.deletes.contacts": "From {time}, contacts without conversations are permanently deleted after {keep}.",
+  "retention.deletes.agent_days": "From {time}, agents' working days older than {keep} are permanently deleted.",
+  "retention.deletes.audit": "From {time}, audit entries older than {keep} are permanently deleted.",
+  "retention.estimate": "Estimated number affected now: up to {count}.",
+  "retention.capped": "The estimate stopped counting at {count}; more may be affected.",
   "retention.conversations": "From {time}, conversations of {service} are deleted after {keep}.",
   "retention.contacts": "From {time}, contacts without conversations are deleted after {keep}.",
   "retention.agent_days": "From {time}, agents' journals are deleted after {keep}.",

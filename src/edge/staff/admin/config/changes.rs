@@ -256,6 +256,8 @@ async fn generate_key(shared: SharedState) -> Json<GeneratedKey> {
 pub struct RetentionEstimates {
     /// One for each new or shorter period.
     pub retention: Vec<RetentionEstimate>,
+    /// A warning if `privacy.retention_delay` gets shorter.
+    pub warnings: Vec<String>,
 }
 
 /// Estimate what the retention periods of a configuration would delete
@@ -275,5 +277,8 @@ async fn estimate_retention(
         let detail = format!("Line {line} is invalid; `holdfast config check` describes the error.");
         Problem { detail: detail.into(), ..Code::InvalidConfig.into() }
     })?;
-    Ok(Json(RetentionEstimates { retention: versions.estimate_retention(new.center()).await? }))
+    let retention = versions.estimate_retention(new.center()).await?;
+    let warning = holdfast_editor::retention_delay_warning(&router.center(), new.center());
+    let warnings = warning.iter().map(|found| format!("{}: {}", found.path, found.message)).collect();
+    Ok(Json(RetentionEstimates { retention, warnings }))
 }

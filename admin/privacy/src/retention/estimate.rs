@@ -1,0 +1,93 @@
+//! Estimates what new or shorter periods would delete, with a bounded number of reads.
+
+use holdfast_audit::{Filter, SCANNED_ROWS};
+use holdfast_core::center::{Center, write_duration};
+use holdfast_core::limits::STORE_PAGE_ROWS;
+use holdfast_core::types::Time;
+
+use super::lists::{MonthList, months};
+use super::{cutoff, kind_and_service, rules};
+use crate::api::RetentionEstimate;
+use crate::rows::{Rule, Scope};
+use crate::{Privacy, Result, concurrently, text, try_concurrently};
+
+/// The most conversations of one service that are counted.
+const CONVERSATIONS_MAX: u64 = 100_000;
+/// The most agents whose days are read.
+const AGENTS_MAX: usize = 200;
+/// The most days that are counted. Each agent gets an equal share.
+const AGENT_DAYS_MAX: usize = 2_000;
+
+/// A count, and whether counting stopped early.
+type Count = (u64, bool);
+
+impl Privacy {
+    /// For each period that is new or shorter in `new`: how much existing data it would delete.
+    pub async fn estimate(&self, old: &Center, new: &Center) -> Result<Vec<RetentionEstimate>> {
+        let (now, mut estimates) = (self.now(), Vec::new());
+        let scopes: Vec<Scope> = rules::scopes(new).collect();
+        for scope in scopes {
+            let previous = rules::period(old, &scope);
+            let Some(keep) = rules::period(new, &scope).filter(|keep| previous != Some(*keep)) else {
+                continue;
+            };
+            let in_effect = self.read::<Rule>(scope.key()).await?.and_then(|rule| rule.keep);
+            if in_effect.is_some_and(|in_effect| in_effect <= keep) {
+                continue;
+            }
+            let (from, before) = (in_effect.map(|keep| cutoff(now, keep)), cutoff(now, keep));
+            let (count, capped) = match &scope {
+                Scope::Service(service) => self.count_conversations(service, (from, before)).await?,
+                Scope::Contacts => self.count_contacts(before).await?,
+                Scope::AgentDays => self.count_agent_days(before).await?,
+                Scope::Audit => self.count_audit_entries(before).await?,
+            };
+            let (kind, service) = kind_and_service(scope);
+            let (keep, effective_at) = (write_duration(keep), text::timestamp(now.plus(rules::delay(new))));
+            estimates.push(RetentionEstimate { kind, service, keep, count, capped, effective_at });
+        }
+        Ok(estimates)
+    }
+
+    async fn count_conversations(&self, service: &str, range: (Option<Time>, Time)) -> Result<Count> {
+        let (rows, mut count) = (self.source.rows(), 0);
+        for month in months(range.1).into_iter().rev() {
+            let mut list = MonthList::new(service, month, range, STORE_PAGE_ROWS);
+            while count < CONVERSATIONS_MAX
+                && let Some(page) = list.next(&*rows).await?
+            {
+                count += page.len() as u64;
+            }
+        }
+        Ok((count.min(CONVERSATIONS_MAX), count >= CONVERSATIONS_MAX))
+    }
+
+    /// Reads one page of each bucket, and also counts contacts that have conversations.
+    async fn count_contacts(&self, before: Time) -> Result<Count> {
+        let (reader, mut count, mut capped) = (self.contacts(), 0, false);
+        let reads: Vec<_> = (0..=u8::MAX).map(|bucket| reader.changed_before(bucket, None, before)).collect();
+        for page in concurrently(reads).await {
+            let (contacts, next) = page?;
+            count += contacts.len() as u64;
+            capped |= next.is_some();
+        }
+        Ok((count, capped))
+    }
+
+    async fn count_agent_days(&self, before: Time) -> Result<Count> {
+        let agents = self.source.agents().await?;
+        let share = AGENT_DAYS_MAX / agents.len().clamp(1, AGENTS_MAX);
+        let reads: Vec<_> =
+            agents.iter().take(AGENTS_MAX).map(|agent| self.expired_days(agent, before, share)).collect();
+        let found = try_concurrently(reads).await?;
+        let capped = agents.len() > AGENTS_MAX || found.iter().any(|days| days.len() >= share);
+        Ok((found.iter().map(|days| days.len() as u64).sum(), capped))
+    }
+
+    /// Reads one page of the audit log.
+    async fn count_audit_entries(&self, before: Time) -> Result<Count> {
+        let (rows, filter) = (self.source.rows(), Filter { to: Some(before), ..Filter::default() });
+        let page = holdfast_audit::query(&*rows, &filter, None, SCANNED_ROWS).await?;
+        Ok((page.entries.len() as u64, page.next.is_some()))
+    }
+}
