@@ -29,7 +29,10 @@ def tour(documents):
         ranges = [{"start": text.index("1234"), "end": len(text)}]
         staff.request(f"POST {path}/messages/{seq}/redact", KEY, json={"ranges": ranges})
         assert public.request(f"GET {path}/events", token).json()["events"][-1]["ranges"] == ranges
-        until("the contact", lambda: staff.request("GET /v1/admin/contacts?q=kim@example.com", KEY).json()["contacts"])
+        until(
+            "the contact",
+            lambda: staff.request("GET /v1/admin/contacts?q=kim@example.com", KEY).json()["contacts"],
+        )
 
         request = {"session": created["session"], "internal": True}
         response = staff.request("POST /v1/admin/access-exports", KEY, json=request)

@@ -11,11 +11,18 @@ def tour(documents):
         original = ops.request("GET /v1/config", KEY).text
 
         def post(path, base, **body):
-            return staff.request(f"POST /v1/admin/config/{path}", KEY, headers={"If-Match": str(base)}, json=body).json()
+            return staff.request(
+                f"POST /v1/admin/config/{path}", KEY, headers={"If-Match": str(base)}, json=body
+            ).json()
 
         key = staff.request("POST /v1/admin/keys/generate", KEY).json()
         edits = [
-            {"section": "key", "name": "new", "create": True, "set": {"key_sha256": key["key_sha256"], "roles": ["admin"]}},
+            {
+                "section": "key",
+                "name": "new",
+                "create": True,
+                "set": {"key_sha256": key["key_sha256"], "roles": ["admin"]},
+            },
             {"section": "flow", "name": "night", "create": True, "toml": FLOW},
             {"section": "service", "name": "support", "set": {"keep": "30d"}},
         ]

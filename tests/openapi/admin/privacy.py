@@ -6,7 +6,9 @@ from harness import KEY, node, until
 def tour(documents):
     with node(documents, "[privacy]") as listeners:
         public, staff, ops = listeners["public"], listeners["staff"], listeners["ops"]
-        session = public.request("POST /v1/sessions", status=201, json={"service": "support"}).json()["session"]
+        session = public.request("POST /v1/sessions", status=201, json={"service": "support"}).json()[
+            "session"
+        ]
         body = {"session": session, "reference": "CASE-1"}
         hold = staff.request("POST /v1/admin/holds", KEY, 201, json=body).json()["hold"]
         assert staff.request("GET /v1/admin/holds", KEY).json()["holds"] == [hold]
@@ -21,7 +23,9 @@ def tour(documents):
 
 def erasure(staff, body):
     """Requests the erasure of a held conversation, and returns the request's path."""
-    [candidate] = staff.request("POST /v1/admin/erasures?dry_run=true", KEY, json=body).json()["conversations"]
+    [candidate] = staff.request("POST /v1/admin/erasures?dry_run=true", KEY, json=body).json()[
+        "conversations"
+    ]
     assert candidate["held"], candidate
     staff.request("POST /v1/admin/erasures", KEY, 409, json=body | {"confirmed_count": 2})
     staff.request("POST /v1/admin/erasures", KEY, 202, json=body | {"confirmed_count": 1})
@@ -34,5 +38,7 @@ def erasure(staff, body):
 
 def retention(staff):
     today = staff.request("POST /v1/admin/retention/passes", KEY, 202).json()["now"][:10]
-    assert not staff.request("POST /v1/admin/retention/confirm-date", KEY, json={"date": today}).json()["paused"]
+    assert not staff.request("POST /v1/admin/retention/confirm-date", KEY, json={"date": today}).json()[
+        "paused"
+    ]
     until("the pass", lambda: not staff.request("GET /v1/admin/retention", KEY).json()["pass_requested"])

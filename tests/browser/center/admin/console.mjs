@@ -31,7 +31,13 @@ const SECRETS = new RegExp(`canary|argon2id\\$|${SIGNING_SECRET.slice(0, 30)}`);
 /** Collects the API responses that a page receives. */
 function record(page, responses) {
   page.on("response", (response) => {
-    if (response.url().includes("/v1/")) responses.push(response.text().then((text) => [response.url(), text], () => ["", ""]));
+    if (response.url().includes("/v1/"))
+      responses.push(
+        response.text().then(
+          (text) => [response.url(), text],
+          () => ["", ""],
+        ),
+      );
   });
   return page;
 }
@@ -151,9 +157,15 @@ async function flow(ann) {
   await ann.create("Flows", "Night");
   await ann.press("Queue");
   const text = ann.field("Steps as TOML");
-  await ann.page.locator("#flow-findings").getByRole("button", { name: /^Line \d/ }).first().waitFor();
+  await ann.page
+    .locator("#flow-findings")
+    .getByRole("button", { name: /^Line \d/ })
+    .first()
+    .waitFor();
   const steps = (await text.inputValue()).replace('queue = ""', 'queue = "desk"\non = { timeout = "bye" }');
-  await text.fill(`${steps}\n${["thanks", "bye"].map((name) => `[[flow.night]]\nstep = "${name}"\nclose = "Goodbye"\n`).join("\n")}`);
+  await text.fill(
+    `${steps}\n${["thanks", "bye"].map((name) => `[[flow.night]]\nstep = "${name}"\nclose = "Goodbye"\n`).join("\n")}`,
+  );
   await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("timeout → bye").waitFor();
   await look(ann.page, "admin-flow");
   await ann.apply(3);
@@ -206,7 +218,10 @@ async function entryActions(ann, cy, cluster) {
   await ann.page.getByText(/^The test passed/).waitFor();
   assert.ok(hookCalls > 0);
   await ann.edit("Channels", "partner");
-  await ann.page.getByRole("group", { name: /^Webhook URL/ }).getByText("/partner").waitFor();
+  await ann.page
+    .getByRole("group", { name: /^Webhook URL/ })
+    .getByText("/partner")
+    .waitFor();
   await ann.press("Failed deliveries");
   await ann.page.getByText("No conversation of your units has a failed delivery").waitFor();
   await look(ann.page, "admin-channel");

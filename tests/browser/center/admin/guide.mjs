@@ -80,7 +80,10 @@ async function chat(ben, widget) {
 
 async function report(page) {
   const reports = new ReportsPage(page, "Ann");
-  await page.locator(".rail").getByRole("link", { name: named("Reports") }).click();
+  await page
+    .locator(".rail")
+    .getByRole("link", { name: named("Reports") })
+    .click();
   await page.waitForURL("**/reports*");
   await until("the report counts the chat", 30_000, async () => {
     await reports.loaded();
@@ -90,7 +93,10 @@ async function report(page) {
 }
 
 async function changeAndRollBack(ann) {
-  await ann.page.locator(".rail").getByRole("link", { name: named("Admin") }).click();
+  await ann.page
+    .locator(".rail")
+    .getByRole("link", { name: named("Admin") })
+    .click();
   await ann.edit("Services", "support");
   await ann.field("Greeting").fill("A greeting by mistake");
   await ann.apply(3);

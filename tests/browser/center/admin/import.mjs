@@ -10,7 +10,8 @@ import { Admin, account } from "./support.mjs";
 const AGENTS = "Team;;;\r\n\r\nLogin;Wer;Warteschlangen;Kapazität\r\njo;Jörg <b>;desk;3\r\nann;;;2\r\nkim;Kim;dsek;1\r\n";
 const CONTACTS = `email,City\n${Array.from({ length: 520 }, (_, index) => `c${index}@example.com,Ulm\n`).join("")}`;
 
-const choose = ({ page }, buffer) => page.locator("input[type=file]").setInputFiles({ name: "file.csv", mimeType: "text/csv", buffer });
+const choose = ({ page }, buffer) =>
+  page.locator("input[type=file]").setInputFiles({ name: "file.csv", mimeType: "text/csv", buffer });
 const sees = ({ page }, text) => page.getByText(text).first().waitFor();
 
 async function download(admin, button) {

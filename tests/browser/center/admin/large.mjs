@@ -28,7 +28,10 @@ await Cluster.run(CENTER, (cluster) =>
     const [sizes, firstVersionSizes] = [[], []];
     page.on("response", (response) => {
       if (!/\/v1\/(?!admin\/config\/schema)/.test(response.url())) return;
-      const size = response.body().then(({ length }) => length, () => 0);
+      const size = response.body().then(
+        ({ length }) => length,
+        () => 0,
+      );
       (response.url().endsWith("/versions/1") ? firstVersionSizes : sizes).push(size);
     });
     const ann = await Admin.open(page, cluster.staff, "ann");
@@ -46,9 +49,23 @@ await Cluster.run(CENTER, (cluster) =>
     await step("overview", () => page.getByText("5,000 entries").waitFor());
     await step("list", () => ann.go("Agents").then(() => link("user-0098").waitFor()));
     await step("next page", () => ann.press("Next").then(() => link("user-0198").waitFor()));
-    await step("search", () => ann.field("Search").fill("4321").then(() => link("user-4321").waitFor()));
-    await step("form", () => link("user-4321").click().then(() => ann.form()));
-    await step("queue search", () => ann.field("Search Queues").fill("0177").then(() => ann.select("Queues", "team-0177")));
+    await step("search", () =>
+      ann
+        .field("Search")
+        .fill("4321")
+        .then(() => link("user-4321").waitFor()),
+    );
+    await step("form", () =>
+      link("user-4321")
+        .click()
+        .then(() => ann.form()),
+    );
+    await step("queue search", () =>
+      ann
+        .field("Search Queues")
+        .fill("0177")
+        .then(() => ann.select("Queues", "team-0177")),
+    );
     await step("validation", () => ann.checked());
     await step("apply", () => ann.apply(2));
     await step("first version", async () => {
@@ -63,6 +80,8 @@ await Cluster.run(CENTER, (cluster) =>
     assert.ok(first < FIRST_VERSION_MAX, `the first version has ${first} bytes`);
     assert.deepEqual((await cluster.ask("staff", "/v1/admin/config/agent/user-4321")).values.queues, ["desk", "team-0177"]);
     assert.deepEqual(ann.errors, []);
-    console.log(`the console with ${AGENTS} agents: ok; first version ${first} bytes, others up to ${largest}; ${figures.join(", ")}`);
+    console.log(
+      `the console with ${AGENTS} agents: ok; first version ${first} bytes, others up to ${largest}; ${figures.join(", ")}`,
+    );
   }),
 );

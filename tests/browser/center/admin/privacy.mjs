@@ -44,7 +44,8 @@ async function redactOpen(kim, sue) {
   console.log("privacy: by keyboard");
   await kim.say("My PIN 4711");
   await redactButton(page, "4711").focus();
-  for (const key of ["Enter", "End", ...Array(4).fill("Shift+ArrowLeft"), "x", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  for (const key of ["Enter", "End", ...Array(4).fill("Shift+ArrowLeft"), "x", "Tab", "Tab", "Enter"])
+    await page.keyboard.press(key);
   await kim.sees("My PIN ****");
   await kim.say("Born in Bonn");
   await sue.sees("Born in Bonn");
@@ -129,7 +130,11 @@ async function story(person) {
   await redactOpen(kim, sue);
   await kim.end();
   await sue.phase("wrap-up");
-  await sue.panel().locator("form.conclude").getByRole("button", { name: /^Complete/ }).click();
+  await sue
+    .panel()
+    .locator("form.conclude")
+    .getByRole("button", { name: /^Complete/ })
+    .click();
   await sue.phase("done");
   await redactArchived(sue);
   const admin = await holdAndExport(sue.page);

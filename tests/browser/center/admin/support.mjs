@@ -20,7 +20,11 @@ export class Admin extends Agent {
 
   /** Follows a link of the console's navigation, and waits for its page. */
   async go(title) {
-    await this.page.locator(".admin-nav").getByRole("link", { name: new RegExp(`^${title}`) }).first().click();
+    await this.page
+      .locator(".admin-nav")
+      .getByRole("link", { name: new RegExp(`^${title}`) })
+      .first()
+      .click();
     await this.page.getByRole("heading", { level: 1, name: title }).waitFor();
   }
 
