@@ -1,5 +1,8 @@
 //! Tests of `holdfast-records`, through its public interface.
 
+#[cfg(test)]
 mod archive;
+#[cfg(test)]
 mod resume;
+#[cfg(test)]
 mod ucs;

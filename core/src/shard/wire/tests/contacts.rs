@@ -6,8 +6,9 @@ use super::leaves::{SESSION, ann};
 use crate::codec::Peer;
 use crate::codec::tests::assert_covers;
 use crate::contact::{
-    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
-    Conversation, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome, Written,
+    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactRow,
+    ContactTags, Conversation, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome,
+    Written,
 };
 use crate::shard::api::request::{Request, Response};
 use crate::types::{ContactId, MessageId, Previous, Seq, Time};
@@ -58,6 +59,10 @@ fn changes() -> Vec<(&'static str, Change)> {
         ),
         ("contact-add-item", Change::AddItem { identifiers: identifiers(), item }),
         ("contact-block", Change::Block { conversation: conversation(), until: Some(Time(9)) }),
+        (
+            "contact-import-row",
+            Change::ImportRow(ContactRow { identifiers: identifiers(), attributes: values(), unit: unit() }),
+        ),
     ]
 }
 
@@ -71,6 +76,7 @@ fn errors() -> Vec<(&'static str, ContactError)> {
         ("contact-malformed", ContactError::Malformed { field: "text", wants: "must not be empty" }),
         ("contact-id-reused", ContactError::IdReused),
         ("contact-level", ContactError::LevelTooLow),
+        ("contact-ambiguous", ContactError::Ambiguous),
     ]
 }
 

@@ -32,7 +32,7 @@ pub(in crate::shard::worker) struct ErasureStep {
 
 enum Phase {
     /// The marker is stored, or the erasure has not begun.
-    Marked(Result<Prepared, RequestError>),
+    Marked(Result<Box<Prepared>, RequestError>),
     Cleared(Result<Marker, RequestError>),
 }
 
@@ -48,7 +48,7 @@ impl Worker {
         self.erasing.insert(id.clone());
         let erasure = Erasure { shared: self.shared.clone(), writes: self.writes.clone(), request };
         self.wait(async move {
-            let phase = Phase::Marked(erasure.mark(is_quarantined).await);
+            let phase = Phase::Marked(erasure.mark(is_quarantined).await.map(Box::new));
             Completion::Erasure(Box::new(ErasureStep { id, reply, phase }))
         });
     }
