@@ -577,15 +577,18 @@ function lc({ outcome: e, entries: t = [] }) {
 			kind: "warning",
 			children: O("change.ownAccess")
 		}),
-		a.map(({ service: e, keep: t, conversations: n, capped: r, effective_at: i }) => C(D, {
+		a.map(({ kind: e, service: t = "", keep: n, count: r, capped: i, effective_at: a }) => C(D, {
 			kind: "warning",
-			children: O(r ? "retention.atLeast" : "retention.estimate", {
-				service: e,
-				count: n,
-				keep: q({ "x-kind": "duration" }, t),
-				time: tt(i)
-			})
-		}, e)),
+			children: [
+				O(`retention.deletes.${e}`, {
+					service: t,
+					keep: q({ "x-kind": "duration" }, n),
+					time: tt(a)
+				}),
+				" ",
+				O(i ? "retention.capped" : "retention.estimate", { count: r })
+			]
+		}, `${e} ${t}`)),
 		i.length > 0 && C(D, {
 			kind: "warning",
 			children: [O("change.regained", { count: i.length }), C(uc, {
@@ -745,7 +748,7 @@ function ul({ draft: e }) {
 	let t = e.applied.value, n = x(null);
 	if (w(() => {
 		document.activeElement === document.body && n.current?.focus();
-	}, [t]), !t) return C("p", {
+	}, [t]), !t || t.outcome.version < H.value) return C("p", {
 		class: "soft",
 		children: O(U.value ? "readOnly" : "change.none")
 	});

@@ -16,14 +16,17 @@ use crate::store::rows::{
     WriteError,
 };
 
+/// A table, a partition and a clustering key. A partition's tombstone has no clustering key.
+type TombstoneKey = (Table, Bytes, Option<Bytes>);
+
 /// What all owners share.
 pub(super) struct Store {
     pub(super) rows: Arc<Embedded>,
     pub(super) is_full: AtomicBool,
     keeps_tombstones: bool,
     partitions: Mutex<BTreeSet<(Table, Bytes)>>,
-    /// The timestamps of deletes. A partition's has no clustering key.
-    tombstones: Mutex<BTreeMap<(Table, Bytes, Option<Bytes>), i64>>,
+    /// The timestamps of deletes.
+    tombstones: Mutex<BTreeMap<TombstoneKey, i64>>,
 }
 
 impl Store {
