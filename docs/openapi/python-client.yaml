@@ -1,3 +1,5 @@
-# Configuration for openapi-python-client, which has no support for TOML bodies: treat them as files.
+# Configuration for openapi-python-client, which has no support for TOML, CSV or ZIP bodies: treat them as files.
 content_type_overrides:
   application/toml: application/octet-stream
+  application/zip: application/octet-stream
+  text/csv: application/octet-stream
