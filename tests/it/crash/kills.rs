@@ -25,6 +25,8 @@ const SPAN: u64 = 1_000;
 const FLOWING: u64 = 30;
 /// How long is typed; twenty kills take two thirds of it on a machine that does nothing else.
 const TYPED: Duration = Duration::from_secs(45);
+/// The end of a load run, in which no further kill is prepared, because sends might not flow again.
+const SPARED: Duration = Duration::from_secs(6);
 const SESSIONS: usize = 24;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -33,23 +35,29 @@ async fn twenty_kills_under_load_lose_nothing() {
     // Two agents who together have room for every customer at once.
     let center = center().replace("capacity = 5", "capacity = 100");
     let mut node = Plan::new().center(&center).start().await;
-    let options = options(&node);
-    let history = options.history.clone();
-    let (report, killed) = tokio::join!(load::run(options), kills(&mut node, &mut dice));
-    let report = report.expect("the load was played");
-    report.print();
-    let hits = hits(&history, &killed);
+    let mut hits = Vec::new();
+    // A load run has a fixed length, so a busy machine needs more than one.
+    while hits.len() < KILLS {
+        let options = options(&node);
+        let history = options.history.clone();
+        let (report, killed) =
+            tokio::join!(load::run(options), kills(&mut node, &mut dice, KILLS - hits.len()));
+        let report = report.expect("the load was played");
+        report.print();
+        assert!(report.verdict.is_ok(), "seed {}: {}", dice.seed, report.verdict);
+        hits.extend(self::hits(&history, &killed));
+    }
     let hit = hits.iter().filter(|repeated| **repeated > 0).count();
     println!("seed {}: {KILLS} kills, {hit} hit; sends repeated at each: {hits:?}", dice.seed);
-    assert!(report.verdict.is_ok(), "{}", report.verdict);
     assert!(hit >= HITS, "only {hit} of {KILLS} kills hit a send: {hits:?}");
 }
 
 /// Kills and starts again, each time at a random instant after sends have begun to flow; answers when, as milliseconds since
 /// 1970.
-async fn kills(node: &mut Node, dice: &mut Dice) -> Vec<u64> {
-    let mut killed = Vec::new();
-    for _ in 0..KILLS {
+async fn kills(node: &mut Node, dice: &mut Dice, most: usize) -> Vec<u64> {
+    let (mut killed, began) = (Vec::new(), began_millis());
+    while killed.len() < most && Duration::from_millis(began_millis().saturating_sub(began)) < TYPED - SPARED
+    {
         flowing(node).await;
         instant(dice.below(SPAN)).await;
         killed.push(began_millis());
