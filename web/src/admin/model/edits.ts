@@ -55,7 +55,8 @@ export function toEdit(draft: EntryDraft): Edit {
     const [key, value] = [tomlKey(path), valueAt(values, path)];
     if (value === undefined) edit.unset = [...(edit.unset ?? []), key];
     else if (section === "agent" && key === PASSWORD) edit.password = String(value);
-    else edit.set = { ...edit.set, [key]: value };
+    // The API's schema cannot express a recursive value, so its type stops at a fixed depth.
+    else edit.set = { ...edit.set, [key]: value as NonNullable<Edit["set"]>[string] };
   }
   return edit;
 }
