@@ -8,7 +8,10 @@ use crate::support::socket::Next;
 use crate::support::{Customer, Socket};
 
 /// More than a connection's buffers and its mailbox of 1,024 places hold.
-const MESSAGES: usize = 2_400;
+const MESSAGES: usize = 2_450;
+/// So many of them are large and fill the buffers. The rest are small, because the mailbox must overflow before
+/// the blocked write times out.
+const LARGE: usize = 1_350;
 /// Sends that the fast side has in flight.
 const AT_ONCE: usize = 48;
 
@@ -21,6 +24,7 @@ async fn say_all(page: &mut Socket, text: &str) -> u64 {
     let (mut sent, mut acked, mut last) = (0, 0, 0);
     while acked < MESSAGES {
         while sent < MESSAGES && sent - acked < AT_ONCE {
+            let text = if sent < LARGE { text } else { "x" };
             assert!(page.send(&json!({"op": "send", "id": format!("m{sent}"), "text": text})).await);
             sent += 1;
         }
