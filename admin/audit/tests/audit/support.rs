@@ -119,7 +119,7 @@ impl Rows for Store {
     }
 }
 
-/// The time of day stands still; pauses follow Tokio's paused clock.
+/// The wall clock is fixed; sleeps follow Tokio's paused clock.
 pub struct Clock {
     real: Arc<dyn Runtime>,
     pub now: AtomicU64,
