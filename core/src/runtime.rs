@@ -4,7 +4,6 @@
 use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -126,55 +125,46 @@ impl Steady {
     }
 }
 
-/// How many milliseconds this process takes the system's clock to be ahead, and until when by the system's clock.
-static MISSET: (AtomicI64, AtomicU64) = (AtomicI64::new(0), AtomicU64::new(0));
-
-/// Lets this process read a later time from the system's clock, or an earlier one, for a while: a drill looks at what people notice of it.
-/// A later call ends what an earlier one began.
-pub fn misset_clock(ahead_ms: i64, within: Duration) {
-    let within = u64::try_from(within.as_millis()).unwrap_or(u64::MAX);
-    MISSET.0.store(ahead_ms, Ordering::Relaxed);
-    MISSET.1.store(system_clock().saturating_add(within), Ordering::Relaxed);
-}
-
+/// Reads the system clock.
+#[must_use]
 #[expect(clippy::disallowed_methods, reason = "this is the one door")]
-fn system_clock() -> u64 {
+pub fn system_clock() -> Time {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    since.map_or(0, |d| u64::try_from(d.as_millis()).unwrap_or(u64::MAX))
-}
-
-/// What the system's clock says, as far as a drill lets it.
-fn read_clock() -> Time {
-    let now = system_clock();
-    let is_misset = now < MISSET.1.load(Ordering::Relaxed);
-    Time(now).moved(if is_misset { MISSET.0.load(Ordering::Relaxed) } else { 0 })
+    Time(since.map_or(0, |d| u64::try_from(d.as_millis()).unwrap_or(u64::MAX)))
 }
 
 /// The runtime of a real process: tokio, the system clock, the system's random source.
 #[derive(Debug)]
 pub struct Real {
     began: std::time::Instant,
+    clock: fn() -> Time,
     day: Mutex<TimeOfDay>,
 }
 
 impl Real {
     /// The runtime of this process; call from within tokio.
     #[must_use]
-    #[expect(clippy::disallowed_methods, reason = "this is the one door")]
     pub fn start() -> Arc<dyn Runtime> {
-        let day = Mutex::new(TimeOfDay::new(read_clock(), 0));
-        Arc::new(Self { began: std::time::Instant::now(), day })
+        Self::with_clock(system_clock)
+    }
+
+    /// A runtime that reads `clock` instead of the system clock.
+    #[must_use]
+    #[expect(clippy::disallowed_methods, reason = "this is the one door")]
+    pub fn with_clock(clock: fn() -> Time) -> Arc<dyn Runtime> {
+        let day = Mutex::new(TimeOfDay::new(clock(), 0));
+        Arc::new(Self { began: std::time::Instant::now(), clock, day })
     }
 }
 
 #[expect(clippy::disallowed_methods, reason = "this is the one door")]
 impl Runtime for Real {
     fn now(&self) -> Time {
-        self.day.lock().read(read_clock(), self.monotonic())
+        self.day.lock().read((self.clock)(), self.monotonic())
     }
 
     fn patient(&self) -> Time {
-        self.day.lock().patient(read_clock(), self.monotonic())
+        self.day.lock().patient((self.clock)(), self.monotonic())
     }
 
     fn monotonic(&self) -> u64 {

@@ -14,9 +14,9 @@ use super::config::{ListenerConfig, Role, Settings};
 use super::exit::Exit;
 use super::lifecycle::{Lifecycle, Phase, Signals, reload};
 use super::listeners::{App, Closing, ListenError, Listener, Mutual, Renew};
-use super::ops::{Check, Inside, Ops};
+use super::ops::{Check, Inside, Ops, drill};
 use crate::limits;
-use crate::runtime::{Real, Runtime};
+use crate::runtime::Runtime;
 use crate::shard::api::Wait;
 
 /// The inside of a process once it is built: everything that listeners and probes need.
@@ -138,7 +138,7 @@ pub async fn run(
     build: Box<dyn Build>,
     ready: impl FnOnce(&addresses::Addresses),
 ) -> Result<Exit, RunError> {
-    let runtime = Real::start();
+    let runtime = drill::clock::runtime(settings.node.drills);
     let mut signals = Signals::catch()?;
     let listeners = Listeners::bind(settings)?;
     let (addresses, settings) = (listeners.addresses(), &listeners.known(settings));

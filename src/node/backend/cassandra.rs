@@ -90,7 +90,7 @@ pub(super) async fn start(
     };
     let apart = Duration::from_millis(settings.store.cassandra.look_pace_ms);
     let fence_checks = CheckPace { apart, in_flight: settings.store.cassandra.looks_in_flight };
-    let rows = FaultyStore::around(store.clone(), runtime.clone());
+    let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
     let join_within = Duration::from_millis(limits::JOIN_WITHIN);
     let ground =
         cluster::Ground { settings, runtime, rows: rows.clone(), life, peer, fence_checks, join_within };

@@ -22,7 +22,7 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
     options.cache_bytes = usize::try_from(settings.store.cache.0)?;
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
-    let rows = FaultyStore::around(store.clone(), runtime.clone());
+    let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
     let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards =

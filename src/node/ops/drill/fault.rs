@@ -9,10 +9,9 @@ use serde::Deserialize;
 
 use super::super::cluster::{Act, Unable};
 use super::super::{Inside, Ops, Problem};
-use super::halt;
 use super::store::{self, Trouble};
+use super::{clock, halt};
 use crate::limits::{DRILL_AHEAD_MS, DRILL_SLOW_MS, DRILL_SOON_MS, DRILL_UNDRAIN_TRIES};
-use crate::runtime::misset_clock;
 
 /// A fault. Variant and field names are part of the API and, through `Debug`, of the audit log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -65,7 +64,7 @@ pub(super) async fn inject(
     let runtime = &ops.runtime;
     match *fault {
         Fault::Hold => {}
-        Fault::Clock { ahead_ms } => misset_clock(ahead_ms, duration),
+        Fault::Clock { ahead_ms } => clock::shift(ahead_ms, duration),
         Fault::Freeze => {
             halt::begin(runtime, duration).await.map_err(|reason| conflict("no_freezing", reason))?
         }
@@ -87,7 +86,7 @@ pub(super) async fn inject(
 
 /// Clears the clock, network and store faults early. A frozen node cannot receive this request.
 pub(super) fn clear_all() {
-    misset_clock(0, Duration::ZERO);
+    clock::shift(0, Duration::ZERO);
     holdfast_cluster::link::cut_off(Duration::ZERO);
     store::end();
 }

@@ -2,6 +2,7 @@
 //! whatever happens to the drill, and only one drill runs at a time. No fault affects the machine or stored
 //! data.
 
+pub mod clock;
 mod fault;
 mod halt;
 pub mod store;

@@ -50,10 +50,10 @@ pub struct FaultyStore {
 }
 
 impl FaultyStore {
-    /// Around a store.
+    /// Wraps `rows` if `drills` (`node.drills`) is true, and otherwise returns it unchanged.
     #[must_use]
-    pub fn around(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Arc<dyn Rows> {
-        Arc::new(Self { rows, runtime })
+    pub fn around(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, drills: bool) -> Arc<dyn Rows> {
+        if drills { Arc::new(Self { rows, runtime }) } else { rows }
     }
 
     fn now(&self) -> Option<Trouble> {

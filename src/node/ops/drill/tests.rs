@@ -2,8 +2,8 @@
 
 use super::store::{FaultyStore, Trouble, end, trouble};
 use super::*;
-use crate::runtime::Real;
-use crate::store::rows::{Batch, FenceKey, FenceState, Refused, WriteError};
+use crate::runtime::{Real, system_clock};
+use crate::store::rows::{Batch, FenceKey, FenceState, Refused, Rows, WriteError};
 
 fn holder(drill: &str, until: u64) -> Holder {
     Holder { drill: drill.to_owned(), by: "ann".to_owned(), until }
@@ -36,7 +36,7 @@ fn what_may_be_asked_is_bounded() {
 #[tokio::test]
 async fn a_store_is_troubled_until_it_is_over_and_no_longer() {
     let runtime = Real::start();
-    let rows = FaultyStore::around(crate::node::temporary_store::store(), runtime.clone());
+    let rows = FaultyStore::around(crate::node::temporary_store::store(), runtime.clone(), true);
     let batch = || Batch { mutations: Vec::new() };
     let of = FenceKey { generation: 1, number: 1 };
     let minute = Duration::from_secs(60);
@@ -56,4 +56,22 @@ async fn a_store_is_troubled_until_it_is_over_and_no_longer() {
 
     end();
     assert_eq!((rows.admits(), rows.check_fence(of).await), (None, Ok(FenceState::Clean)));
+}
+
+#[tokio::test]
+async fn the_store_is_wrapped_only_if_drills_are_enabled() {
+    let store: Arc<dyn Rows> = crate::node::temporary_store::store();
+    let is_wrapped =
+        |drills| !Arc::ptr_eq(&store, &FaultyStore::around(store.clone(), Real::start(), drills));
+    assert_eq!([true, false].map(is_wrapped), [true, false]);
+}
+
+#[test]
+fn the_clock_is_shifted_only_if_drills_are_enabled() {
+    const DAY_MS: i64 = 86_400_000;
+    let is_shifted = |drills| clock::runtime(drills).now().ahead_of(system_clock()) > DAY_MS / 2;
+    clock::shift(DAY_MS, Duration::from_secs(3_600));
+    let during = [true, false].map(is_shifted);
+    clock::shift(DAY_MS, Duration::ZERO);
+    assert_eq!((during, is_shifted(true)), ([true, false], false));
 }

@@ -1,0 +1,31 @@
+//! The system clock as a node reads it during a drill: shifted forward or back, for a limited time.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
+use std::time::Duration;
+
+use crate::runtime::{Real, Runtime, system_clock};
+use crate::types::Time;
+
+/// The shift in milliseconds.
+static AHEAD_MS: AtomicI64 = AtomicI64::new(0);
+/// When the shift expires, by the system clock.
+static UNTIL: AtomicU64 = AtomicU64::new(0);
+
+/// The runtime of a node. A drill can shift its clock only if `drills` (`node.drills`) is true.
+#[must_use]
+pub fn runtime(drills: bool) -> Arc<dyn Runtime> {
+    if drills { Real::with_clock(read) } else { Real::start() }
+}
+
+/// Shifts the clock for `duration`, replacing any earlier shift.
+pub(super) fn shift(ahead_ms: i64, duration: Duration) {
+    let duration = u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
+    AHEAD_MS.store(ahead_ms, Ordering::Relaxed);
+    UNTIL.store(system_clock().0.saturating_add(duration), Ordering::Relaxed);
+}
+
+fn read() -> Time {
+    let now = system_clock();
+    if now.0 < UNTIL.load(Ordering::Relaxed) { now.moved(AHEAD_MS.load(Ordering::Relaxed)) } else { now }
+}
