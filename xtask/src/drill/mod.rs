@@ -5,7 +5,6 @@ mod address;
 mod channels;
 mod cut;
 mod erasure;
-mod growth;
 pub mod nemesis;
 pub mod observe;
 pub mod play;

@@ -3,6 +3,7 @@
 pub mod clock;
 mod cuts;
 mod faults;
+pub mod growth;
 mod hog;
 pub mod phases;
 mod poison;

@@ -4,16 +4,16 @@
 use std::path::Path;
 use std::time::Duration;
 
-use super::observe::window::Span;
-use super::play::{People, Play};
-use super::scenario::Scenario;
-use super::scene::clock::{micros, unix};
-use super::scene::looks;
-use super::scene::round::Round;
+use super::clock::{micros, unix};
+use super::looks;
+use super::round::Round;
 use crate::bench::machine::{now, pause};
 use crate::bench::report::Bound;
 use crate::cluster::ready;
 use crate::cluster::whole::Cluster;
+use crate::drill::observe::window::Span;
+use crate::drill::play::{People, Play};
+use crate::drill::scenario::Scenario;
 
 /// Until conversations are begun and their agents found: what comes with them is not of their messages.
 const SETTLING: Duration = Duration::from_secs(20);
