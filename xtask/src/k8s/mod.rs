@@ -2,7 +2,7 @@
 //! drills. Stops and removes only what it made, and never listens beyond this machine.
 
 mod cluster;
-mod image;
+pub mod image;
 mod test;
 mod tools;
 

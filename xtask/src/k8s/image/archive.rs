@@ -7,6 +7,8 @@ use aws_lc_rs::digest::{SHA256, digest};
 use serde_json::{Value, json};
 use tar::{Builder, EntryType, Header};
 
+use super::elf::Architecture;
+
 /// Who runs in images: nobody else's number.
 pub const USER: u64 = 65532;
 
@@ -88,13 +90,17 @@ pub struct Archive {
 impl Archive {
     /// Writes it; returns the digest that names it.
     pub fn write(&self, file: &Path) -> anyhow::Result<String> {
+        self.write_for(Architecture::HOST, file)
+    }
+
+    /// The same for programs of any architecture.
+    pub fn write_for(&self, architecture: Architecture, file: &Path) -> anyhow::Result<String> {
         let layer = layer(&self.entries)?;
         let layer_hash = hash(&layer);
-        let architecture = if std::env::consts::ARCH == "aarch64" { "arm64" } else { "amd64" };
         // The beginning of time, since the image of the same files is the same whenever it is made.
         let created = "1970-01-01T00:00:00Z";
         let about = json!({
-            "architecture": architecture,
+            "architecture": architecture.name(),
             "os": "linux",
             "created": created,
             "config": self.config,
@@ -125,12 +131,13 @@ pub fn unpack(entries: &[Entry], folder: &Path) -> anyhow::Result<()> {
     archive.unpack(folder).with_context(|| format!("cannot write into {}", folder.display()))
 }
 
-fn hash(bytes: &[u8]) -> String {
+/// SHA-256 in hexadecimal.
+pub fn hash(bytes: &[u8]) -> String {
     digest(&SHA256, bytes).as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// The layer, with each folder before what is in it.
-fn layer(entries: &[Entry]) -> anyhow::Result<Vec<u8>> {
+pub fn layer(entries: &[Entry]) -> anyhow::Result<Vec<u8>> {
     let mut layer = Builder::new(Vec::new());
     let mut made = std::collections::BTreeSet::new();
     for entry in entries {

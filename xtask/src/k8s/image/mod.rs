@@ -1,7 +1,8 @@
 //! Images for the test cluster and for everybody, made without docker. Nothing in them needs root or a shell.
 
-mod archive;
+pub mod archive;
 mod cassandra;
+pub mod elf;
 mod linked;
 mod plain;
 pub mod program;

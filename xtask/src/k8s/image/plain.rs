@@ -13,10 +13,15 @@ use crate::step;
 /// Builds it; what only a debugger reads is taken out, for it is ten times the rest.
 pub fn binary(next: bool) -> anyhow::Result<PathBuf> {
     let built = if next { Program::DEBUG.next()? } else { Program::DEBUG.get()? };
+    strip(&built, next)
+}
+
+/// A copy of `built` without symbols.
+pub fn strip(built: &Path, next: bool) -> anyhow::Result<PathBuf> {
     let name = if next { "images/holdfast-next" } else { "images/holdfast" };
     let small = std::path::absolute(step::target().join(name))?;
     std::fs::create_dir_all(small.parent().unwrap_or(&small))?;
-    step::run("without symbols", Command::new("strip").arg("-o").arg(&small).arg(&built))?;
+    step::run("without symbols", Command::new("strip").arg("-o").arg(&small).arg(built))?;
     Ok(small)
 }
 

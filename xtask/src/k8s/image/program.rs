@@ -8,6 +8,7 @@ use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
 use super::archive::{self, Archive, Entry};
+use super::elf::{Architecture, Elf};
 use super::{place, plain, sbom};
 use crate::step;
 
@@ -26,6 +27,9 @@ pub struct Args {
     /// Use the debug build and its shared libraries: quicker to build, for tests only
     #[arg(long)]
     debug: bool,
+    /// Use this binary instead of building one; if it is dynamically linked, its libraries are added
+    #[arg(long, value_name = "FILE", conflicts_with = "debug")]
+    binary: Option<PathBuf>,
     /// Simulate a later release; its tag is `next`
     #[arg(long)]
     next: bool,
@@ -35,6 +39,18 @@ impl Args {
     /// This release, and the one that pretends to be later.
     pub fn both(debug: bool) -> [Self; 2] {
         [false, true].map(|next| Self { debug, next, ..Self::default() })
+    }
+
+    /// An image of an existing binary, with this name, written to `out`.
+    pub fn of_binary(binary: &Path, name: String, out: &Path) -> Self {
+        Self { binary: Some(binary.into()), name: Some(name), out: Some(out.into()), ..Self::default() }
+    }
+
+    /// Like [`Self::both`], from existing binaries.
+    pub fn prebuilt(this: &Path, next: &Path) -> [Self; 2] {
+        let image =
+            |(binary, next): (&Path, bool)| Self { binary: Some(binary.into()), next, ..Self::default() };
+        [(this, false), (next, true)].map(image)
     }
 }
 
@@ -49,6 +65,18 @@ const BUNDLES: [&str; 4] =
 
 /// Builds the program alone, which runs on this machine, too.
 pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
+    if let Some(given) = &args.binary {
+        let elf = Elf::read(given)?;
+        if elf.is_static {
+            return Ok(std::path::absolute(given)?);
+        }
+        ensure!(
+            elf.architecture == Architecture::HOST,
+            "{} is for another architecture, so it must be statically linked",
+            given.display()
+        );
+        return plain::strip(given, args.next);
+    }
     match (args.debug, args.next) {
         (true, next) => plain::binary(next),
         (false, false) => build(&target()?, &[]),
@@ -66,13 +94,12 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
 pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
     let bundle = root_certificates(&BUNDLES.map(Path::new))?;
     let binary = binary(args)?;
-    let bill = serde_json::to_vec_pretty(&sbom::of(&metadata(&target()?)?, &lock()?)?)?;
+    let Elf { architecture, is_static } = Elf::read(&binary)?;
+    let target =
+        if architecture == Architecture::HOST { target()? } else { architecture.target().to_owned() };
+    let bill = serde_json::to_vec_pretty(&sbom::of(&metadata(&target)?, &lock()?)?)?;
     let mut entries = archive::ground();
-    entries.extend(if args.debug {
-        plain::entries(&binary)?
-    } else {
-        vec![Entry::program(PROGRAM, &binary)]
-    });
+    entries.extend(if is_static { vec![Entry::program(PROGRAM, &binary)] } else { plain::entries(&binary)? });
     entries.extend([
         Entry::text("usr/share/holdfast/sbom.cdx.json", bill.clone()),
         Entry::file("usr/share/holdfast/LICENSE", &step::root().join("LICENSE")),
@@ -86,7 +113,7 @@ pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
     let (file, tag) = if args.next { ("holdfast-next", "next") } else { ("holdfast", "dev") };
     let out = args.out.clone().map_or_else(|| place(file), Ok)?;
     let name = args.name.clone().unwrap_or_else(|| format!("localhost/holdfast:{tag}"));
-    let digest = Archive { name: name.clone(), entries, config: config() }.write(&out)?;
+    let digest = Archive { name: name.clone(), entries, config: config() }.write_for(architecture, &out)?;
     std::fs::write(out.with_extension("cdx.json"), bill)?;
     eprintln!("    {name} is {digest}, {} MB", std::fs::metadata(&out)?.len() / 1_000_000);
     Ok(out)
@@ -120,7 +147,8 @@ fn config() -> Value {
     })
 }
 
-fn said(command: &mut Command) -> anyhow::Result<String> {
+/// Runs a command and returns its standard output.
+pub fn said(command: &mut Command) -> anyhow::Result<String> {
     let said =
         command.stderr(Stdio::inherit()).output().with_context(|| format!("cannot run {command:?}"))?;
     ensure!(said.status.success(), "{command:?} failed");
