@@ -69,6 +69,10 @@ async fn servers_can_be_cut_killed_and_mended() {
         write
     };
     for fault in ["cut 3", "kill 3", "pause 3"] {
+        if fault.starts_with("cut") && !rustix::process::geteuid().is_root() {
+            eprintln!("\n!!! SKIPPED: cutting links between servers needs root\n");
+            continue;
+        }
         servers.tell(fault);
         session.query_unpaged(write(Consistency::Quorum), ()).await.expect("two of three are a quorum");
         session.query_unpaged(write(Consistency::All), ()).await.expect_err(fault);

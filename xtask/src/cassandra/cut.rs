@@ -3,8 +3,10 @@
 
 use std::fmt::Write as _;
 
+use anyhow::ensure;
 use clap::ValueEnum;
 
+use super::artifacts::is_root;
 use super::nft;
 use super::settings::{CQL, ClusterLayout, LINK};
 
@@ -62,6 +64,8 @@ impl Cut {
 
     /// Cuts; what was cut of this node before is healed by the same step.
     pub fn make(&self, layout: ClusterLayout, node: u8, nodes: u8) -> anyhow::Result<()> {
+        // Only root can start servers with the group ids that the rules match.
+        ensure!(self.only_clients || is_root(), "cutting links between servers needs root");
         let table = table(layout, node);
         let rules = self.rules(layout, node, nodes);
         let chain = format!("  chain out {{\n    type filter hook output priority 0;\n{rules}  }}\n");
