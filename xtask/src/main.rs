@@ -10,6 +10,7 @@ mod drill;
 mod k8s;
 mod load;
 mod providers;
+mod release;
 mod step;
 mod test;
 
@@ -63,6 +64,8 @@ enum Task {
     Dashboards(dashboards::Args),
     /// Manage a local Kubernetes cluster and inject faults.
     K8s(k8s::Args),
+    /// Check, build and publish a release.
+    Release(release::Args),
 }
 
 fn main() -> anyhow::Result<()> {
@@ -85,6 +88,7 @@ fn main() -> anyhow::Result<()> {
         Task::Prove(args) => test::prove::run(&args),
         Task::Dashboards(args) => dashboards::run(&args),
         Task::K8s(args) => k8s::run(&args),
+        Task::Release(args) => release::run(&args),
     }
 }
 

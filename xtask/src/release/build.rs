@@ -1,0 +1,67 @@
+//! Builds the release files of one architecture: the binary's archive, its SBOM and its image.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context as _, ensure};
+
+use super::{Output, VERSION, demo, stem, write};
+use crate::k8s::image::archive::{self, Entry};
+use crate::k8s::image::elf::{Architecture, Elf};
+use crate::k8s::image::program;
+use crate::step;
+
+/// The options of `release build`.
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// Package this binary instead of building one; it may be for another architecture
+    #[arg(long, value_name = "FILE")]
+    binary: Option<PathBuf>,
+    /// Accept a dynamically linked binary, for a trial
+    #[arg(long, requires = "binary")]
+    allow_dynamic: bool,
+    #[command(flatten)]
+    output: Output,
+}
+
+/// Builds, checks and packages the binary.
+pub fn run(args: &Args) -> anyhow::Result<()> {
+    let binary = match &args.binary {
+        Some(given) => std::path::absolute(given)?,
+        None => program::binary(&program::Args::default())?,
+    };
+    let Elf { architecture, is_static } = Elf::read(&binary)?;
+    ensure!(
+        is_static || args.allow_dynamic,
+        "{} must be statically linked; for a trial, pass --allow-dynamic",
+        binary.display()
+    );
+    if architecture == Architecture::HOST {
+        demo::check(&binary)?;
+    } else {
+        eprintln!("\n!!! SKIPPED: the demo: this machine cannot run an {} binary\n", architecture.name());
+    }
+    let (archive, sbom) = (args.output.archive(architecture), args.output.sbom(architecture));
+    write_archive(&binary, &stem(architecture), &archive)?;
+    let name = format!("localhost/holdfast:{VERSION}");
+    let image = program::make(&program::Args::of_binary(&binary, name, &args.output.image(architecture)))?;
+    std::fs::rename(image.with_extension("cdx.json"), &sbom)
+        .with_context(|| format!("cannot write {}", sbom.display()))?;
+    for file in [archive, sbom, image] {
+        println!("{}", file.display());
+    }
+    Ok(())
+}
+
+/// Writes a `.tar.gz` without timestamps, so that the same binary gives the same checksum.
+fn write_archive(binary: &Path, directory: &str, archive: &Path) -> anyhow::Result<()> {
+    let entries = [
+        Entry::program(&format!("{directory}/holdfast"), binary),
+        Entry::file(&format!("{directory}/holdfast.service"), &step::root().join("deploy/holdfast.service")),
+        Entry::file(&format!("{directory}/LICENSE"), &step::root().join("LICENSE")),
+    ];
+    let tar = archive.with_extension("");
+    write(&tar, archive::layer(&entries)?)?;
+    step::run("compress the archive", Command::new("gzip").args(["--no-name", "--force", "--"]).arg(tar))
+        .map(drop)
+}
