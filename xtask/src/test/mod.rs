@@ -190,8 +190,9 @@ fn rules() -> anyhow::Result<()> {
 
 /// What the browser test needs and this machine lacks.
 fn browser_misses() -> Option<&'static str> {
-    let programs = ["node", "npm", "chromium"];
-    let missing = programs.into_iter().find(|program| !step::installed(program));
+    let missing = ["node", "npm"].into_iter().find(|program| !step::installed(program));
+    let has_browser = std::env::var_os("CHROMIUM").is_some() || step::installed("chromium");
+    let missing = missing.or((!has_browser).then_some("chromium"));
     let script = step::root().join("tests/browser/chat.mjs");
     missing.or_else(|| (!script.is_file()).then_some("tests/browser/chat.mjs"))
 }
