@@ -17,7 +17,7 @@ export interface ModelOptions {
   transmit: (frame: Write) => void;
   /** Opens a new connection at `thread.resume()`. */
   reconnect: () => void;
-  /** Checks that a silent connection is alive. */
+  /** Connects at once if there is no connection. */
   probe?: () => void;
   /** Authorizes file requests. Without it, files are unavailable. */
   token?: () => string;
@@ -78,7 +78,7 @@ export class ConversationModel {
         reconnect();
       },
       onUnverified: reconnect,
-      ...(probe ? { onSlow: probe } : {}),
+      ...(probe ? { onOffline: probe } : {}),
     });
     this.outbox.value = [...this.thread.outbox];
   }

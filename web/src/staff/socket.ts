@@ -23,6 +23,8 @@ export interface StaffSocketOptions {
 
 /** How long before expiry a token is renewed, and the delay after a failed renewal. */
 const RENEW_MS = { before: 30 * 60_000, retry: 60_000 };
+/** Shorter than a customer's, because several customers wait while an agent listens to a hung node. */
+const PING_AFTER_MS = 1000;
 /** The limit of `setTimeout`. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
@@ -35,6 +37,8 @@ export class StaffSocket {
   private socket: ReconnectingSocket;
   private renewTimer: ReturnType<typeof setTimeout> | undefined;
   private passwordChangesAtConnect = 0;
+  /** The same for the latest attempt, which may be a second connection that is never used. */
+  private passwordChangesAtAttempt = 0;
   /** Conversations that the server streams unrequested on every connection. */
   private readonly resumedByServer = new Set<string>();
   /** Conversations that the server is streaming but that are not open here. */
@@ -50,7 +54,7 @@ export class StaffSocket {
     return new ReconnectingSocket({
       path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
       token: () => {
-        this.passwordChangesAtConnect = passwordChanges.done;
+        this.passwordChangesAtAttempt = passwordChanges.done;
         return me.value?.token ?? this.who.token;
       },
       onFrame: (frame) => this.receive(frame),
@@ -62,6 +66,7 @@ export class StaffSocket {
       onEnd: () => this.end("token_expired"),
       onLost: (attempt) => this.isStillSignedIn(attempt),
       busy: () => [...this.models.value.values()].some((model) => model.thread.busy),
+      pingAfterMs: PING_AFTER_MS,
     });
   }
 
@@ -151,6 +156,7 @@ export class StaffSocket {
   }
 
   private onConnect(): void {
+    this.passwordChangesAtConnect = this.passwordChangesAtAttempt;
     this.unopened.clear();
     this.state.value = "connected";
     // Exactly as many as the URL announced, with no other frame in between.

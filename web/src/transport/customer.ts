@@ -36,17 +36,20 @@ export class CustomerConnection {
   private readonly options: CustomerConnectionOptions;
   private readonly socket: ReconnectingSocket;
   private polling = false;
+  /** The number of the latest polling loop. Earlier ones end. */
+  private pollLoop = 0;
   private stopped = false;
 
   constructor(options: CustomerConnectionOptions) {
     const { thread, onState, onEnd } = options;
     this.options = options;
     this.socket = new ReconnectingSocket({
-      path: () => `v1/sessions/${options.session}/ws?from=${thread.resume()}`,
+      path: () => `v1/sessions/${options.session}/ws?from=${thread.from}`,
       token: options.token,
       onFrame: (frame) => this.receive(frame),
       onConnect: () => {
         this.polling = false;
+        thread.resume();
         onState("connected");
         thread.connected();
       },
@@ -131,15 +134,17 @@ export class CustomerConnection {
   /** Polls until a WebSocket opens. The socket keeps retrying in the background. */
   private async poll(): Promise<void> {
     const { thread, onState } = this.options;
+    const loop = ++this.pollLoop;
     this.polling = true;
     onState("connected");
     thread.connected();
-    for (let attempt = 0; this.polling && !this.stopped; ) {
+    for (let attempt = 0; this.polling && !this.stopped && loop === this.pollLoop; ) {
       try {
         await this.fetch(20);
         attempt = 0;
       } catch (problem) {
         if (this.stopIfFatal(problem)) return;
+        if (loop !== this.pollLoop) return;
         attempt += 1;
         onState("reconnecting");
         await wait(backoff(attempt));
@@ -148,16 +153,28 @@ export class CustomerConnection {
     }
   }
 
-  private async post({ op, ...body }: Operation & { id?: string }): Promise<void> {
+  /** A request cannot be pinged, so a write without a response is sent once more, on another connection. */
+  private async post(frame: Operation & { id?: string }, isSecond = false): Promise<void> {
     const { session, thread, token } = this.options;
+    const { op, ...body } = frame;
     const { id } = body;
+    const { watchdog } = this.socket;
+    const began = performance.now();
+    const isPending = () => this.polling && thread.outbox.some((e) => e.frame.id === id && e.state === "sending");
+    const retry = () => !isSecond && isPending() && watchdog.spend(performance.now()) && this.post(frame, true);
+    const timer = setTimeout(retry, 2 * watchdog.delay);
     try {
       const ack = (await request(ROUTES[op] ?? "", { token, path: { session }, body })) as Written | null;
+      watchdog.measure(began, performance.now());
+      // The second request won and the event has not arrived, so the poll probably hangs too.
+      if (isSecond && isPending()) void this.poll();
       if (id) thread.acknowledge({ ...ack, id });
     } catch (problem) {
-      if (!id || !(problem instanceof Problem)) return;
+      if (!id || isSecond || !(problem instanceof Problem)) return;
       const { status, code, message, retryAfterMs } = problem;
       thread.reject({ ...problem.details, id, status, code, detail: message, retry_ms: retryAfterMs });
+    } finally {
+      clearTimeout(timer);
     }
   }
 }

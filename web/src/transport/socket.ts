@@ -1,12 +1,14 @@
-/** A reconnecting WebSocket, with short connect timeouts, jitter, and pings to detect a dead connection. */
+/**
+ * A reconnecting WebSocket, with short connect timeouts and jitter. When it falls silent, it races a second
+ * connection against it, as the `Watchdog` decides.
+ */
 
 import type { ClientFrame, Frame } from "../api/index.ts";
 import { backoff, base } from "./base.ts";
+import { Watchdog } from "./watchdog.ts";
 
-/** The silence after which a ping is sent, by page visibility. */
+/** The silence after which a page without unacknowledged writes sends a ping, by its visibility. */
 const PING_AFTER_MS = { visible: 1500, hidden: 25_000 };
-/** Doubles after each timeout, for slow networks. */
-const PONG_TIMEOUT_MS = { first: 2000, longest: 16_000 };
 
 /**
  * An idle client delays its reconnect, so that active clients do not queue behind the many idle ones when a
@@ -15,11 +17,12 @@ const PONG_TIMEOUT_MS = { first: 2000, longest: 16_000 };
 const IDLE_MS = { after: 15_000, longest: 3000 };
 
 export interface SocketOptions {
-  /** Evaluated for each attempt. */
+  /** Evaluated for each attempt, including a second connection that may never be used. */
   path: () => string;
   /** A function is evaluated for each attempt, for tokens that are renewed. */
   token: string | (() => string);
   onFrame: (frame: Frame) => void;
+  /** Also called after a move to a second connection, directly after `onDisconnect`. */
   onConnect: () => void;
   onDisconnect: () => void;
   /** The server closed it permanently: 4001 for the token, 4002 for the session. */
@@ -27,7 +30,9 @@ export interface SocketOptions {
   /** Called after each failed attempt; false stops reconnecting. */
   onLost?: (attempt: number) => boolean | Promise<boolean>;
   /** Whether a write is unacknowledged, so that a move to another node can wait for it. */
-  busy?: () => boolean;
+  busy: () => boolean;
+  /** Replaces the silence after which a visible page sends a ping. */
+  pingAfterMs?: number;
 }
 
 type Timer = ReturnType<typeof setTimeout>;
@@ -35,16 +40,17 @@ type Timer = ReturnType<typeof setTimeout>;
 export class ReconnectingSocket {
   /** By the local clock, in milliseconds. */
   lastReceivedAt = 0;
+  readonly watchdog = new Watchdog(Math.random());
   private readonly options: SocketOptions;
   private socket: WebSocket | null = null;
+  /** Still connecting, while `socket` is open but silent. */
+  private second: WebSocket | null = null;
   private opened = false;
   private stopped = false;
   private attempt = 0;
   private lastActiveAt = Date.now();
-  private pingSentAt = 0;
-  private pongTimeout = PONG_TIMEOUT_MS.first;
-  private pingTimer: Timer | undefined;
-  private connectTimer: Timer | undefined;
+  /** The connect timeout, and then the watchdog's next check. */
+  private timer: Timer | undefined;
   private retryTimer: Timer | null = null;
 
   constructor(options: SocketOptions) {
@@ -54,17 +60,12 @@ export class ReconnectingSocket {
   start(): void {
     window.addEventListener("online", this.wake);
     document.addEventListener("visibilitychange", this.wake);
-    this.pingTimer = setInterval(() => {
-      if (this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > PING_AFTER_MS[document.visibilityState])
-        this.probe();
-    }, 500);
     this.connect();
   }
 
   stop(): void {
     window.removeEventListener("online", this.wake);
     document.removeEventListener("visibilitychange", this.wake);
-    clearInterval(this.pingTimer);
     if (this.retryTimer) clearTimeout(this.retryTimer);
     this.stopped = true;
     this.closeSocket();
@@ -81,23 +82,17 @@ export class ReconnectingSocket {
       return false;
     }
     this.socket?.send(JSON.stringify(frame));
+    if ("id" in frame) {
+      this.watchdog.written(performance.now());
+      this.schedule();
+    }
     return true;
   }
 
-  /** Sends a ping, and drops the connection unless a frame arrives in time. */
+  /** Checks the connection without waiting for silence, or connects at once if a retry is scheduled. */
   probe(): void {
-    if (this.retryTimer) return this.connect();
-    if (!this.open) return;
-    const sentAt = Date.now();
-    const socket = this.socket;
-    this.pingSentAt = sentAt;
-    this.send({ op: "ping" });
-    setTimeout(() => {
-      this.pingSentAt = 0;
-      if (this.socket !== socket || this.lastReceivedAt >= sentAt) return;
-      this.pongTimeout = Math.min(PONG_TIMEOUT_MS.longest, this.pongTimeout * 2);
-      void this.drop();
-    }, this.pongTimeout);
+    if (this.retryTimer) this.connect();
+    else if (this.opened) this.check(0);
   }
 
   /** Opens a new connection, which resumes at the page's current position. */
@@ -109,28 +104,53 @@ export class ReconnectingSocket {
     if (document.visibilityState === "visible") this.probe();
   };
 
-  private connect(): void {
-    if (this.retryTimer) clearTimeout(this.retryTimer);
-    this.retryTimer = null;
+  private get pingAfter(): number {
+    return document.hidden ? PING_AFTER_MS.hidden : (this.options.pingAfterMs ?? PING_AFTER_MS.visible);
+  }
+
+  private schedule(): void {
+    clearTimeout(this.timer);
+    if (this.opened)
+      this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now());
+  }
+
+  private check(idle: number): void {
+    const action = this.watchdog.poll(idle, performance.now());
+    if (action === "ping") this.send({ op: "ping" });
+    if (action === "lost") void this.drop();
+    if (action === "second") {
+      this.closeSecond();
+      this.second = this.createSocket();
+    }
+    this.schedule();
+  }
+
+  /** The socket replaces the current one when it opens. */
+  private createSocket(): WebSocket {
+    const began = performance.now();
     const url = new URL(this.options.path(), base);
     url.protocol = url.protocol.replace("http", "ws");
     const { token } = this.options;
     const socket = new WebSocket(url, ["holdfast.v1", `bearer.${typeof token === "string" ? token : token()}`]);
-    this.socket = socket;
-    this.opened = false;
+    socket.onopen = () => this.onOpen(socket, began);
+    return socket;
+  }
+
+  private connect(): void {
+    if (this.retryTimer) clearTimeout(this.retryTimer);
+    this.retryTimer = null;
+    this.socket = this.createSocket();
+    this.socket.onclose = ({ code }) => void this.drop(code);
     // One second detects a dead node quickly. A slow network gets longer after two failures.
     const timeout = Math.min(8000, 1000 * 2 ** Math.max(0, this.attempt - 1));
-    this.connectTimer = setTimeout(() => void this.drop(), timeout);
-    socket.onopen = () => this.onOpen();
-    socket.onmessage = ({ data }) => this.receive(socket, JSON.parse(data));
-    socket.onclose = ({ code }) => void this.drop(code);
+    this.timer = setTimeout(() => void this.drop(), timeout);
   }
 
   private receive(socket: WebSocket, frame: Frame): void {
     this.lastReceivedAt = Date.now();
-    // A fast response resets the timeout.
-    if (this.pingSentAt && this.lastReceivedAt - this.pingSentAt < PONG_TIMEOUT_MS.first)
-      this.pongTimeout = PONG_TIMEOUT_MS.first;
+    this.watchdog.received(frame, performance.now());
+    this.closeSecond();
+    this.schedule();
     if (!frame.pong) this.lastActiveAt = this.lastReceivedAt;
     if (frame.resume) this.migrate(socket, Date.now() + frame.resume.within_ms / 2);
     else this.options.onFrame(frame);
@@ -139,7 +159,7 @@ export class ReconnectingSocket {
   /** The node is about to stop: moves to another one as soon as all writes are acknowledged. */
   private migrate(socket: WebSocket, until: number): void {
     if (this.socket !== socket) return;
-    if (this.isBusy() && Date.now() < until) {
+    if (this.options.busy() && Date.now() < until) {
       setTimeout(() => this.migrate(socket, until), 20);
       return;
     }
@@ -148,45 +168,58 @@ export class ReconnectingSocket {
     this.connect();
   }
 
-  private onOpen(): void {
-    clearTimeout(this.connectTimer);
+  private onOpen(socket: WebSocket, began: number): void {
+    if (socket === this.second) {
+      this.second = null;
+      this.closeSocket();
+      this.options.onDisconnect();
+    }
+    this.socket = socket;
+    socket.onmessage = ({ data }) => this.receive(socket, JSON.parse(data));
+    socket.onclose = ({ code }) => void this.drop(code);
     this.attempt = 0;
     this.lastReceivedAt = Date.now();
     this.opened = true;
+    this.watchdog.connected(began, performance.now());
+    this.schedule();
     this.options.onConnect();
   }
 
+  private closeSecond(): void {
+    this.second?.close();
+    this.second = null;
+  }
+
   private closeSocket(): void {
-    clearTimeout(this.connectTimer);
+    clearTimeout(this.timer);
+    this.closeSecond();
     const socket = this.socket;
     this.socket = null;
+    this.opened = false;
     if (!socket) return;
     socket.onopen = socket.onmessage = socket.onclose = null;
     socket.close();
   }
 
-  private isBusy(): boolean {
-    return this.options.busy?.() ?? false;
-  }
-
   private idleDelay(): number {
-    const isIdle = this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > IDLE_MS.after;
+    const isIdle = this.attempt === 1 && Date.now() - this.lastActiveAt > IDLE_MS.after;
     return isIdle ? Math.random() * IDLE_MS.longest : 0;
   }
 
   private async drop(code?: number): Promise<void> {
     const wasOpen = this.opened;
+    const isUrgent = wasOpen && this.options.busy() && this.watchdog.spend(performance.now());
     this.closeSocket();
-    this.opened = false;
     if (wasOpen) this.options.onDisconnect();
     if (code === 4001 || code === 4002) {
       this.stop();
       return this.options.onEnd(code);
     }
     this.attempt += 1;
-    // The first retry is almost immediate: most losses are one dead node behind a load balancer.
     const shouldRetry = await (this.options.onLost?.(this.attempt) ?? true);
     if (!shouldRetry || this.stopped || this.socket || this.retryTimer) return;
-    this.retryTimer = setTimeout(() => this.connect(), backoff(this.attempt) + this.idleDelay());
+    // Most losses are one dead node behind a load balancer, so an unacknowledged write does not wait.
+    if (isUrgent) this.connect();
+    else this.retryTimer = setTimeout(() => this.connect(), backoff(this.attempt) + this.idleDelay());
   }
 }

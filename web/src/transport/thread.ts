@@ -37,8 +37,8 @@ export interface ThreadOptions {
   onRewind: () => void;
   /** The server did not confirm the known history: reconnect. */
   onUnverified: () => void;
-  /** An acknowledgement is overdue: probe the connection. */
-  onSlow?: () => void;
+  /** A write was queued while there is no connection: connect at once. */
+  onOffline?: () => void;
 }
 
 type Timer = ReturnType<typeof setTimeout>;
@@ -67,7 +67,6 @@ export class Thread {
   private unverified = false;
   private verifyFailed = false;
   private verifyTimer: Timer | undefined;
-  private slowTimer: Timer | undefined;
 
   constructor(options: ThreadOptions) {
     this.options = options;
@@ -82,11 +81,16 @@ export class Thread {
    * repeating it. If it repeats nothing, its journal may end just there; the next connection starts after the
    * last event, which such a server reports as an error.
    */
+  get from(): number {
+    return this.verifyFailed ? this.seq : Math.max(0, this.seq - 1);
+  }
+
+  /** A stream starts at `from`, which this returns. */
   resume(): number {
-    const { seq, verifyFailed } = this;
+    const { from } = this;
+    this.unverified = this.seq > 0 && !this.verifyFailed;
     this.verifyFailed = false;
-    this.unverified = seq > 0 && !verifyFailed;
-    return verifyFailed ? seq : Math.max(0, seq - 1);
+    return from;
   }
 
   /** False if the server has a different event at this `seq`, as after a restore. */
@@ -118,7 +122,7 @@ export class Thread {
     this.outbox.push(entry);
     this.persist(entry);
     this.changed();
-    if (!this.live) this.options.onSlow?.();
+    if (!this.live) this.options.onOffline?.();
     return full.id;
   }
 
@@ -142,7 +146,6 @@ export class Thread {
   disconnected(): void {
     this.live = false;
     this.inFlight = null;
-    clearInterval(this.slowTimer);
   }
 
   /** The write is stored. Its event may arrive before or after the acknowledgement. */
@@ -229,15 +232,11 @@ export class Thread {
       entry.tried = true;
       this.persist(entry);
     }
-    clearInterval(this.slowTimer);
-    this.slowTimer = setInterval(() => this.options.onSlow?.(), 3000);
     this.options.transmit(entry.frame);
   }
 
   private clearInFlight(id: string): void {
-    if (this.inFlight !== id) return;
-    this.inFlight = null;
-    clearInterval(this.slowTimer);
+    if (this.inFlight === id) this.inFlight = null;
   }
 
   private persist(entry: OutboxEntry): void {
