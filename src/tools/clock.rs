@@ -32,6 +32,11 @@ impl Clock {
         tokio::time::sleep(wait).await;
     }
 
+    /// A timer that starts now, not when it is first polled.
+    pub fn timer(wait: Duration) -> tokio::time::Sleep {
+        tokio::time::sleep(wait)
+    }
+
     /// Runs a task until it ends; nobody waits for it.
     pub fn spawn(task: impl Future<Output = ()> + Send + 'static) {
         tokio::spawn(task);

@@ -28,12 +28,10 @@ pub const LOAD_QUIET: std::time::Duration = std::time::Duration::from_millis(QUI
 pub const LOAD_LEISURE: std::time::Duration = std::time::Duration::from_millis(QUIET_LONGEST);
 /// How often a load client looks for what no frame tells it.
 pub const LOAD_GLANCE: std::time::Duration = std::time::Duration::from_millis(50);
-/// A load client with a silent connection asks for a sign of life after this, and gives it up after twice this.
+/// The silence after which a load customer without a WebSocket, or in a quiet conversation, sends a ping.
 pub const LOAD_SILENCE: std::time::Duration = std::time::Duration::from_secs(5);
-/// The same for an agent, who mostly listens, and whose customers wait.
-pub const LOAD_AGENT_SILENCE: std::time::Duration = std::time::Duration::from_millis(1_750);
-/// The same for one that waits for an answer to a message.
-pub const LOAD_DOUBT: std::time::Duration = std::time::Duration::from_millis(1_500);
+/// The longest wait of a load client for a new session, before it asks the next node.
+pub const LOAD_CREATE_WAIT: std::time::Duration = std::time::Duration::from_secs(3);
 /// Longest wait for the end of a conversation, and for a transcript to be read back.
 pub const LOAD_END_WAIT: std::time::Duration = std::time::Duration::from_secs(30);
 /// Incoming frames that wait for a customer without a WebSocket.

@@ -97,7 +97,9 @@ impl ActorLog {
     pub fn write(&mut self, line: &Line<'_>) {
         push(&mut self.buffer, line);
         if self.buffer.len() >= HISTORY_ACTOR_BUFFER_BYTES {
+            let capacity = self.buffer.capacity().min(2 * HISTORY_ACTOR_BUFFER_BYTES);
             self.hand_over();
+            self.buffer.reserve(capacity);
         }
     }
 

@@ -6,21 +6,25 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::Result;
-use tokio::time::timeout;
 
 use super::link::wire::Frame;
-use super::link::{Got, HttpLink, Link, Refusal, SocketLink};
+use super::link::{Connecting, Got, HttpLink, Link, Monitor, Refusal, SocketLink, Turn};
 use super::options::Transport;
 use super::part::{Carrier, Due, Part, micros};
 use super::run::{Counts, Opened, Run};
 use crate::limits::{
-    LOAD_DOUBT, LOAD_END_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT, LOAD_SILENCE,
+    LOAD_END_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT, LOAD_SILENCE,
 };
 use crate::tools::clock::Clock;
 use crate::tools::history::{ActorLog, Line, Micros, Session, Side};
 
 /// The id of the request that closes the session.
 const CLOSE: &str = "close";
+
+/// The silence after which a customer in an active conversation sends a ping, as in a visible widget.
+const IDLE_PING: Duration = Duration::from_millis(1_500);
+/// The longest wait before a customer checks what no frame announces, such as the end of the run.
+const CHECK_EVERY: Duration = Duration::from_secs(1);
 
 /// Why a customer stopped listening to a connection.
 enum End {
@@ -32,6 +36,8 @@ enum End {
     Home,
     /// The node is about to stop: connect to another one, at once.
     Leaving,
+    /// The connection was silent: continue on this one, to the address so many places further on.
+    Moved(Link, usize),
 }
 
 /// One customer with a session.
@@ -42,7 +48,7 @@ struct Customer {
     log: ActorLog,
     /// When the wish to close was first sent.
     closing: Option<Micros>,
-    heard: Micros,
+    monitor: Monitor<Link>,
     closed: bool,
     /// The node has said that it is about to stop: nothing more is said here.
     leaving: bool,
@@ -64,14 +70,13 @@ pub(super) async fn converse(run: &Arc<Run>, number: usize) -> Result<()> {
     // A conversation is begun by one customer only, so it was not set before.
     let _ = run.talks[number].session.set(opened);
     let part = Part::new(run, number, Side::Customer, session);
-    let heard = run.now();
     let mut customer = Customer {
         run: Arc::clone(run),
         number,
         part,
         log,
         closing: None,
-        heard,
+        monitor: Monitor::new(run, run.options.urls.len()),
         closed: false,
         leaving: false,
     };
@@ -85,36 +90,44 @@ pub(super) async fn converse(run: &Arc<Run>, number: usize) -> Result<()> {
 
 impl Customer {
     async fn live(&mut self) {
-        let (mut wait, mut attempt) = (LOAD_RECONNECT_WAIT, 0);
+        let (mut wait, mut attempt, mut second) = (LOAD_RECONNECT_WAIT, 0, None);
         while !self.closed && !self.gives_up() {
-            match self.connect(attempt).await {
-                Ok(mut link) => {
-                    wait = LOAD_RECONNECT_WAIT;
-                    self.part.listen(&mut self.log, link.number(), self.part.last_seq);
-                    let end = self.listen(&mut link, attempt > 0).await;
-                    self.part.disconnected();
-                    match end {
-                        End::Over => return,
-                        End::Lost => {
-                            Counts::add(&self.run.counts.reconnected);
-                            Clock::sleep(self.part.leisure()).await;
-                        }
-                        End::Home => {
-                            attempt = 0;
-                            continue;
-                        }
-                        End::Leaving => {
-                            attempt += 1;
-                            continue;
-                        }
-                    }
+            let connected = match second.take() {
+                Some(link) => Ok(link),
+                None => self.reconnect(attempt).await,
+            };
+            let end = match connected {
+                Ok(link) => self.listen(link, attempt).await,
+                Err(Refusal::Passing) => {
+                    attempt += 1;
+                    self.run.pause(wait).await;
+                    wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+                    continue;
                 }
-                Err(Refusal::Passing) => {}
                 Err(Refusal::Over | Refusal::Denied) => return self.broken("a connection was refused"),
+            };
+            wait = LOAD_RECONNECT_WAIT;
+            self.part.disconnected();
+            match end {
+                End::Over => return,
+                End::Lost => {
+                    attempt += 1;
+                    self.wait_after_loss().await;
+                }
+                End::Home => attempt = 0,
+                End::Leaving => attempt += 1,
+                End::Moved(link, offset) => (attempt, second) = (attempt + offset, Some(link)),
             }
-            attempt += 1;
-            self.run.pause(wait).await;
-            wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+        }
+    }
+
+    /// A customer with an unacknowledged message reconnects at once, unless that has happened too often.
+    async fn wait_after_loss(&mut self) {
+        Counts::add(&self.run.counts.reconnected);
+        let backoff = if self.monitor.lost() { Duration::ZERO } else { self.run.jitter(LOAD_RECONNECT_WAIT) };
+        let wait = self.part.leisure().max(backoff);
+        if !wait.is_zero() {
+            Clock::sleep(wait).await;
         }
     }
 
@@ -127,23 +140,35 @@ impl Customer {
         self.part.talk().broken.store(true, Ordering::Relaxed);
     }
 
-    async fn connect(&self, attempt: usize) -> Result<Link, Refusal> {
-        let Some(session) = self.part.talk().session.get() else { return Err(Refusal::Over) };
-        let base = self.run.url(&self.run.options.urls, self.number, attempt);
-        let from = self.part.last_seq;
-        let transport = self.run.options.transport.of(self.number);
-        if transport == Transport::Ws {
-            let path = format!("/v1/sessions/{}/ws?from={from}", session.id);
-            let socket = SocketLink::connect(base, &path, &session.token, self.run.connection()).await?;
-            return Ok(Link::Socket(Box::new(socket)));
-        }
-        let address = format!("{base}/v1/sessions/{}", session.id);
-        let is_polled = transport == Transport::Poll;
-        Ok(Link::Http(HttpLink::open(&self.run, (address, &session.token), is_polled, from)))
+    async fn reconnect(&mut self, attempt: usize) -> Result<Link, Refusal> {
+        let began = self.run.now();
+        let link = self.connect(attempt, false).await?;
+        self.monitor.connected(began);
+        Ok(link)
     }
 
-    async fn listen(&mut self, link: &mut Link, is_away: bool) -> End {
-        self.heard = self.run.now();
+    /// HTTP has no handshake, so a second connection without a WebSocket first checks that its node responds.
+    fn connect(&self, attempt: usize, is_second: bool) -> Connecting<Link> {
+        let (run, number, from) = (Arc::clone(&self.run), self.number, self.part.last_seq);
+        Box::pin(async move {
+            let Some(session) = run.talks[number].session.get() else { return Err(Refusal::Over) };
+            let base = run.url(&run.options.urls, number, attempt);
+            let transport = run.options.transport.of(number);
+            if transport == Transport::Ws {
+                let path = format!("/v1/sessions/{}/ws?from={from}", session.id);
+                let socket = SocketLink::connect(base, &path, &session.token, run.connection()).await?;
+                return Ok(Link::Socket(Box::new(socket)));
+            }
+            if is_second && !HttpLink::responds(&run, base).await {
+                return Err(Refusal::Passing);
+            }
+            let is_polled = transport == Transport::Poll;
+            Ok(Link::Http(HttpLink::open(&run, (base, &session.id, &session.token), is_polled, from)))
+        })
+    }
+
+    async fn listen(&mut self, mut link: Link, attempt: usize) -> End {
+        self.part.listen(&mut self.log, link.number(), self.part.last_seq);
         let calls = self.run.calls_home();
         let mut asked_close = false;
         self.leaving = false;
@@ -151,83 +176,80 @@ impl Customer {
             if self.leaving && self.part.waits_since().is_none() {
                 return End::Leaving;
             }
-            let Some(wait) = self.speak(link).await else { return End::Lost };
+            let wait = self.speak(&mut link);
             if self.part.is_finished() && !asked_close && !self.leaving {
                 asked_close = true;
                 self.closing.get_or_insert(self.run.now());
-                if !link.close_session(CLOSE).await {
-                    return End::Lost;
-                }
+                link.close_session(CLOSE);
             }
-            match timeout(wait, link.next()).await {
-                Ok(Got::Frame(text)) => {
+            let idle = self.idle_ping(&link);
+            match self.monitor.next(&mut link, wait, idle).await {
+                Turn::Got(Got::Frame(text)) => {
                     if !self.hear(&text, link.number()) {
                         asked_close = false;
                         self.run.pause(LOAD_REPEAT_WAIT).await;
                     }
                 }
-                Ok(Got::Lost) => return End::Lost,
-                Ok(Got::Over) => {
+                Turn::Got(Got::Lost) => return End::Lost,
+                Turn::Got(Got::Over) => {
                     self.broken("it ended before all messages were sent");
                     return End::Over;
                 }
-                Ok(Got::Denied) => {
+                Turn::Got(Got::Denied) => {
                     self.broken("the token was not accepted");
                     return End::Over;
                 }
-                Err(_) => {
-                    if !self.check(link).await {
-                        return End::Lost;
-                    }
+                Turn::Timer if self.part.is_overdue(self.run.now()) => return End::Lost,
+                Turn::Timer => {}
+                Turn::OpenSecond(offset) => {
+                    let connecting = self.connect(attempt + offset, true);
+                    self.monitor.race(connecting, offset);
                 }
+                Turn::Moved(second, offset) => return End::Moved(second, offset),
             }
             if self.closed || self.gives_up() {
                 return End::Over;
             }
-            if is_away && self.run.calls_home() != calls && self.part.waits_since().is_none() {
+            if attempt > 0 && self.run.calls_home() != calls && self.part.waits_since().is_none() {
                 return End::Home;
             }
         }
     }
 
-    /// Says what is due. How long to wait for something to happen then; `None` if the connection is lost.
-    async fn speak(&mut self, link: &mut Link) -> Option<Duration> {
+    /// The silence after which the customer sends a ping although nothing is unacknowledged.
+    fn idle_ping(&self, link: &Link) -> Duration {
+        match link {
+            Link::Socket(_) if !self.part.is_quiet(self.run.now()) => IDLE_PING,
+            Link::Http(http) if !http.can_ping() => Duration::MAX,
+            Link::Socket(_) | Link::Http(_) => LOAD_SILENCE,
+        }
+    }
+
+    /// Sends what is due, and returns how long to wait for a frame.
+    fn speak(&mut self, link: &mut Link) -> Duration {
         let carrier = Carrier { connection: link.carrier(), session: None };
-        let mut spoke = false;
         if self.leaving {
-            return Some(LOAD_SILENCE / 5);
+            return CHECK_EVERY;
         }
         loop {
             match self.part.due(&mut self.log, carrier) {
-                Due::Say(text) => {
-                    spoke = true;
-                    if !link.say(text).await {
-                        return None;
-                    }
+                Due::Say(text) => link.say(text),
+                Due::At(at) => {
+                    return Duration::from_micros(at.saturating_sub(self.run.now()).max(500))
+                        .min(CHECK_EVERY);
                 }
-                other => {
-                    if spoke && !link.flush().await {
-                        return None;
-                    }
-                    let silence = LOAD_SILENCE / 5;
-                    return Some(match other {
-                        Due::At(at) => {
-                            Duration::from_micros(at.saturating_sub(self.run.now()).max(500)).min(silence)
-                        }
-                        Due::Say(_) | Due::Nothing => silence,
-                    });
-                }
+                Due::Nothing => return CHECK_EVERY,
             }
         }
     }
 
     /// Takes a frame. Says whether a wish to close that was sent still counts as sent.
     fn hear(&mut self, text: &str, connection: u32) -> bool {
-        self.heard = self.run.now();
         let Ok(frame) = serde_json::from_str::<Frame<'_>>(text) else {
             self.run.counts.refused("a frame", "cannot be parsed");
             return true;
         };
+        self.monitor.received(&frame);
         if let Some(event) = frame.event.as_ref().filter(|event| event.seq > 0) {
             self.part.shown(&mut self.log, event, connection);
             if event.joined().is_some_and(|joined| joined.role.0 == "agent") {
@@ -248,23 +270,6 @@ impl Customer {
         }
         self.part.refused(&mut self.log, refused);
         true
-    }
-
-    /// Nothing was heard for a while. Says whether the connection still counts as standing.
-    async fn check(&mut self, link: &mut Link) -> bool {
-        let now = self.run.now();
-        if self.part.is_overdue(now) {
-            return false;
-        }
-        let waits = self.part.waits_since();
-        // Who waits for an answer to a message doubts sooner than who has said nothing.
-        let patience = micros(if waits.is_some() { LOAD_DOUBT } else { LOAD_SILENCE });
-        let since = self.heard.max(waits.unwrap_or(0));
-        match link {
-            Link::Http(_) => waits.is_none() || now < since + 2 * patience,
-            Link::Socket(_) if now < since + patience => true,
-            Link::Socket(_) => now < since + 2 * patience && link.ping().await,
-        }
     }
 
     fn gives_up(&mut self) -> bool {

@@ -126,6 +126,9 @@ async fn play(run: &Arc<Run>) -> Result<()> {
     }
     let played = stage(run).await;
     helpers.shutdown().await;
+    if run.options.progress {
+        println!("{}", progress::second_connections(&run.counts));
+    }
     played
 }
 

@@ -7,11 +7,11 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use super::link::wire::{Ack, Event, Refused, Say, json};
+use super::link::wire::{Ack, Event, Refused, Say};
 use super::options::Content;
 use super::run::{Counts, Run, Talk};
 use super::strew;
-use crate::limits::{LOAD_ANSWER_WAIT, LOAD_LEISURE, LOAD_QUIET, LOAD_REPEAT_WAIT};
+use crate::limits::{LOAD_ANSWER_WAIT, LOAD_LEISURE, LOAD_QUIET, LOAD_RECONNECT_WAIT, LOAD_REPEAT_WAIT};
 use crate::tools::history::{
     ActorLog, Answer, Digest, Event as Seen, Line, Listen, Micros, Outcome, Send, Side, digest,
 };
@@ -178,12 +178,18 @@ impl Part {
     /// How long this side may stay away when its connection was lost. Who says something comes back first: when a node dies, the
     /// many who have been quiet would stand in their way.
     pub fn leisure(&self) -> Duration {
-        let now = self.run.now();
-        if !self.pending.is_empty() || now < self.moved + micros(LOAD_QUIET) {
+        if !self.pending.is_empty() {
             return Duration::ZERO;
         }
-        let next = self.planned.map_or(LOAD_LEISURE, |at| Duration::from_micros(at.saturating_sub(now)));
-        self.run.chance(LOAD_LEISURE).min(next)
+        let now = self.run.now();
+        let longest = if self.is_quiet(now) { LOAD_LEISURE } else { LOAD_RECONNECT_WAIT };
+        let next = self.planned.map_or(longest, |at| Duration::from_micros(at.saturating_sub(now)));
+        self.run.chance(longest).min(next)
+    }
+
+    /// Whether nothing has happened in the conversation for a long time.
+    pub fn is_quiet(&self, now: Micros) -> bool {
+        now >= self.moved + micros(LOAD_QUIET)
     }
 
     /// What to do now. Of several pending ones the oldest is repeated first; nothing newer overtakes it.
@@ -243,7 +249,7 @@ impl Part {
         if self.planned.is_some() {
             return self.planned;
         }
-        let run = Arc::clone(&self.run);
+        let run = &*self.run;
         let talk = &run.talks[self.number];
         if talk.total(self.side).is_some_and(|total| self.next >= total) {
             return None;
@@ -256,7 +262,7 @@ impl Part {
     }
 
     fn say(&mut self, log: &mut ActorLog, carrier: Carrier<'_>, place: usize) -> String {
-        let run = Arc::clone(&self.run);
+        let run = &*self.run;
         let now = run.now();
         let pending = &mut self.pending[place];
         pending.attempts += 1;
@@ -264,8 +270,7 @@ impl Part {
         if pending.attempts > 1 {
             Counts::add(&run.counts.repeated);
         }
-        let cue = run.talks[self.number].script.cue(self.side, pending.turn);
-        let mut text = cue.map(|cue| cue.text).unwrap_or_default();
+        let mut text = run.talks[self.number].script.text(self.side, pending.turn);
         // Every third word of a conversation, or so, and never the same for a whole run.
         let place = self.number + 7 * pending.turn as usize + 3 * self.side as usize;
         if run.options.strew && place.is_multiple_of(3) {
@@ -281,13 +286,13 @@ impl Part {
             i: pending.intended,
             b: now,
             h: digest(&text),
-            k: if self.keeps_texts { masked(&run, &text) } else { None },
+            k: if self.keeps_texts { masked(run, &text) } else { None },
             x: (pending.attempts == 1).then(|| text.as_ref().into()),
             v: false,
         }));
         let op = (carrier.connection != 0).then_some("send");
         let (session, after) = (carrier.session, pending.after);
-        json(&Say { op, session, id: &id, text: &text, after, audience: None })
+        Say { op, session, id: &id, text: &text, after, audience: None }.json()
     }
 
     /// A send was acknowledged. Says whether it was one of this part's.

@@ -23,13 +23,11 @@ pub(super) enum Script {
 
 /// One turn of a side.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Cue<'a> {
+pub(super) struct Cue {
     /// Turns of the other side that must be seen first.
     pub needs: u32,
     /// When it was recorded, milliseconds after the beginning.
     pub at_ms: u64,
-    /// The text.
-    pub text: Cow<'a, str>,
 }
 
 impl Script {
@@ -51,19 +49,32 @@ impl Script {
     }
 
     /// The `k`-th turn of a side, from 0; `None` after its last.
-    pub fn cue(&self, side: Side, k: u32) -> Option<Cue<'_>> {
+    pub fn cue(&self, side: Side, k: u32) -> Option<Cue> {
         match self {
             Self::Recorded { turns, places } => {
                 let place = *places[side as usize].get(k as usize)?;
                 let turn = &turns[place as usize];
                 // Of the turns before it, k are of its own side.
-                Some(Cue { needs: place - k, at_ms: turn.at_ms, text: Cow::Borrowed(&turn.text) })
+                Some(Cue { needs: place - k, at_ms: turn.at_ms })
             }
-            Self::Synthetic { size } if side == Side::Customer => {
-                let text = format!("{k:010} {:x<width$}", "", width = size.saturating_sub(11));
-                Some(Cue { needs: 0, at_ms: 0, text: Cow::Owned(text) })
-            }
+            Self::Synthetic { .. } if side == Side::Customer => Some(Cue { needs: 0, at_ms: 0 }),
             Self::Synthetic { .. } | Self::Silent => None,
+        }
+    }
+
+    /// The text of a turn that has a [`Self::cue`].
+    pub fn text(&self, side: Side, k: u32) -> Cow<'_, str> {
+        match self {
+            Self::Recorded { turns, places } => {
+                Cow::Borrowed(&turns[places[side as usize][k as usize] as usize].text)
+            }
+            Self::Synthetic { size } => {
+                let mut text = "x".repeat(*size);
+                let number = format!("{k:010} ");
+                text.replace_range(..number.len().min(*size), &number);
+                Cow::Owned(text)
+            }
+            Self::Silent => Cow::Borrowed(""),
         }
     }
 
@@ -97,7 +108,7 @@ impl Pacer {
     /// Of an open loop each turn takes the next slot, also one that has passed: the wait is then part of its latency. A
     /// slot that nobody could take for [`LOAD_SLOT_LATE`] is let go, since then speakers are missing and not answers:
     /// turns wait for each other, and the last conversations of a run are few.
-    pub fn intended(&self, cue: &Cue<'_>, began: Micros, now: Micros) -> Micros {
+    pub fn intended(&self, cue: &Cue, began: Micros, now: Micros) -> Micros {
         match self.pace {
             Pace::Fast => now,
             Pace::Recorded(speed) => now.max(began + (cue.at_ms as f64 * 1e3 / speed) as Micros),

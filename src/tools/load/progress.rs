@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressStyle};
 
-use super::run::Run;
+use super::run::{Counts, Run};
 use crate::tools::clock::Clock;
 
 /// Redraws until it is dropped.
@@ -34,10 +34,24 @@ pub(super) async fn show(run: Arc<Run>) {
     }
 }
 
+/// The summary's line about second connections.
+pub(super) fn second_connections(counts: &Counts) -> String {
+    let (opened, used) = (&counts.second_opened, &counts.second_used);
+    format!(
+        "second connections: opened {}, used {}",
+        opened.load(Ordering::Relaxed),
+        used.load(Ordering::Relaxed)
+    )
+}
+
 fn line(run: &Run, acked: u64, rate: f64) -> String {
     let counts = &run.counts;
     let (repeated, again) =
         (counts.repeated.load(Ordering::Relaxed), counts.reconnected.load(Ordering::Relaxed));
+    let opened = counts.second_opened.load(Ordering::Relaxed);
     let refusal = counts.refusal.lock().clone().map(|r| format!(", last error: {r}")).unwrap_or_default();
-    format!("{acked} acknowledged, {rate:.0}/s, {repeated} retried, {again} reconnects{refusal}")
+    format!(
+        "{acked} acknowledged, {rate:.0}/s, {repeated} retried, {again} reconnects, {opened} second \
+         connections{refusal}"
+    )
 }

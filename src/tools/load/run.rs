@@ -51,6 +51,10 @@ pub(super) struct Counts {
     pub acked: AtomicU64,
     pub repeated: AtomicU64,
     pub reconnected: AtomicU64,
+    /// Second connections that clients began to open because their first was silent.
+    pub second_opened: AtomicU64,
+    /// Those that a client moved to.
+    pub second_used: AtomicU64,
     /// Code of the last refusal of anything, for people.
     pub refusal: Mutex<Option<String>>,
 }

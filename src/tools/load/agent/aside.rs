@@ -1,6 +1,6 @@
 //! A word among the staff: said once in some conversations, and shown to no customer if the server keeps P7. Never judges that.
 
-use super::super::link::wire::{Ack, Refused, Say, json};
+use super::super::link::wire::{Ack, Refused, Say};
 use super::super::part::{masked, micros};
 use super::super::run::Run;
 use super::super::strew::among;
@@ -96,7 +96,7 @@ impl Aside {
             after,
             audience: Some("staff"),
         };
-        Some(json(&say))
+        Some(say.json())
     }
 
     /// Takes an acknowledgement, if it is that of this word.

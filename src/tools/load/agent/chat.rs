@@ -4,14 +4,13 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use super::super::link::SocketLink;
 use super::super::link::wire::{Op, json};
-use super::super::link::{Refusal, SocketLink};
 use super::super::options::Content;
 use super::super::part::{Part, micros};
 use super::super::run::Run;
 use super::super::strew::canary;
 use super::aside::Aside;
-use super::stands;
 use crate::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_REPEAT_WAIT};
 use crate::tools::history::{ActorLog, Assignment, Line, Micros, Side};
 
@@ -114,28 +113,28 @@ impl Chat {
 
     /// What an agent does beside talking: answers the offer, hands the conversation on. When to look again, if nothing is to be
     /// said until then.
-    pub async fn beside(
+    pub fn beside(
         &mut self,
         (run, log): (&Run, &mut ActorLog),
         (link, room): (&mut SocketLink, Option<u32>),
-    ) -> Result<Option<Micros>, Refusal> {
+    ) -> Option<Micros> {
         let now = run.now();
         if let Some(at) = self.answer_at {
             if at > now {
-                return Ok(Some(at));
+                return Some(at);
             }
             self.answer_at = None;
             let (reservation, session) = (&self.reservation, &self.id);
             let op = Op::Accept { id: reservation, reservation, session };
-            stands(link.send(json(&op)).await)?;
+            link.write(json(&op));
         }
         if self.part.open
             && let Some(aside) = self.aside.say(log, (link.number, &self.id, self.part.last_seq), now)
         {
-            stands(link.send(aside).await)?;
+            link.write(aside);
         }
         if self.handing.is_none() && !self.hands_on(run) {
-            return Ok(None);
+            return None;
         }
         let again = self.handing.map_or(now, |asked| asked + micros(LOAD_ANSWER_WAIT));
         if again <= now {
@@ -144,9 +143,9 @@ impl Chat {
             // Whoever is next may be there before the answer to this.
             let _ = run.talks[self.number].handed.set(self.part.said());
             let op = Op::Transfer { session: &self.id, id: TRANSFER, queue: &self.queue };
-            stands(link.send(json(&op)).await)?;
+            link.write(json(&op));
         }
-        Ok(Some(now + micros(LOAD_REPEAT_WAIT)))
+        Some(now + micros(LOAD_REPEAT_WAIT))
     }
 
     /// Whether it is time for a colleague: once in a conversation, as soon as the agent's first words are answered, and not when
@@ -177,27 +176,27 @@ impl Chat {
     }
 
     /// Concludes once the customer has gone. When to look again.
-    pub async fn conclude(
+    pub fn conclude(
         &mut self,
         (run, log): (&Run, &mut ActorLog),
         (link, room): (&mut SocketLink, Option<u32>),
-    ) -> Result<Option<Micros>, Refusal> {
+    ) -> Option<Micros> {
         let now = run.now();
         let glance = now + micros(LOAD_GLANCE);
         if !run.talks[self.number].left.load(Ordering::Acquire) || !self.aside.is_over() {
-            return Ok(Some(glance));
+            return Some(glance);
         }
         let filed_at = *self.filed_at.get_or_insert_with(|| now + run.hesitation());
         let again = self.concluding.map_or(filed_at, |asked| asked + micros(LOAD_ANSWER_WAIT));
         if again > now {
-            return Ok(Some(again.min(now + micros(LOAD_REPEAT_WAIT))));
+            return Some(again.min(now + micros(LOAD_REPEAT_WAIT)));
         }
         self.concluding = Some(now);
         self.note_end(log, (room, now));
         let note = run.options.strew.then(|| canary(self.number));
         let disposition = &run.options.disposition;
         let op = Op::Conclude { session: &self.id, id: CONCLUDE, disposition, note };
-        stands(link.send(json(&op)).await)?;
-        Ok(Some(glance))
+        link.write(json(&op));
+        Some(glance)
     }
 }

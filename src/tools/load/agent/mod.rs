@@ -6,23 +6,27 @@ mod chat;
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, HashMap, HashSet};
+use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::Result;
-use tokio::time::timeout;
 
 use self::chat::{CONCLUDE, Chat, TRANSFER};
 use super::link::wire::{Ack, Event, Frame, Offer, OfferEnded, Op, Refused, json};
-use super::link::{Got, Refusal, SocketLink};
+use super::link::{Connecting, Got, Monitor, Refusal, SocketLink, Turn};
 use super::part::{Carrier, Due, micros};
 use super::run::{Counts, Run};
-use crate::limits::{
-    LOAD_AGENT_SILENCE, LOAD_DOUBT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT,
-};
+use crate::limits::{LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT};
+use crate::tools::clock::Clock;
 use crate::tools::history::{ActorLog, Micros, Side};
 use crate::types::SessionId;
+
+/// The silence after which an agent sends a ping, as on a visible desk.
+const IDLE_PING: Duration = Duration::from_secs(1);
+/// The longest wait before an agent checks what no frame announces, such as the end of the run.
+const CHECK_EVERY: Duration = Duration::from_millis(350);
 
 /// One agent at work.
 pub(super) struct Desk {
@@ -35,7 +39,7 @@ pub(super) struct Desk {
     chats: HashMap<SessionId, Chat>,
     /// When which chat wants to be looked at.
     wakes: BinaryHeap<Reverse<(Micros, SessionId)>>,
-    heard: Micros,
+    monitor: Monitor<SocketLink>,
     /// When to say "ready" (again).
     ready_at: Option<Micros>,
     /// The node has said that it is about to stop: nothing more is said here.
@@ -46,8 +50,16 @@ pub(super) struct Desk {
     left: HashSet<SessionId>,
 }
 
-/// Whether the socket still stands; `Err` says what ended it.
-type Stands = Result<(), Refusal>;
+/// Why an agent stopped using a connection.
+enum End {
+    /// The agent was called home or told to resume elsewhere, or the run is over.
+    Left,
+    Lost,
+    /// The token is no longer accepted.
+    Denied,
+    /// The connection was silent: continue on this one, to the address so many places further on.
+    Moved(Box<SocketLink>, usize),
+}
 
 impl Desk {
     /// The desk of agent `index`, who has signed in.
@@ -63,7 +75,7 @@ impl Desk {
             log,
             chats,
             wakes,
-            heard: 0,
+            monitor: Monitor::new(run, run.options.staff_urls.len()),
             ready_at: None,
             leaving: false,
             late: false,
@@ -74,39 +86,38 @@ impl Desk {
     /// Works until the run is over; gives back the log, for the transcripts, and the last token.
     pub async fn work(mut self) -> Result<(ActorLog, String)> {
         let run = Arc::clone(&self.run);
-        let (mut wait, mut attempt) = (LOAD_RECONNECT_WAIT, 0);
+        let (mut wait, mut attempt, mut second) = (LOAD_RECONNECT_WAIT, 0, None);
         self.room = run.room(&self.token, self.index).await;
         while !run.over.is_cancelled() {
-            let base = run.url(&run.options.staff_urls, self.index, attempt);
-            let number = run.connection();
-            let watches = self.chats.values().filter(|chat| chat.part.open).count();
-            let path = format!("/v1/agents/me/ws?watches={watches}");
-            match SocketLink::connect(base, &path, &self.token, number).await {
-                Ok(mut link) => {
-                    wait = LOAD_RECONNECT_WAIT;
-                    let shift = self.shift(&mut link, attempt > 0).await;
-                    self.chats.values_mut().for_each(|chat| chat.part.disconnected());
-                    match shift {
-                        // Called home, told to resume elsewhere, or the run is over.
-                        Ok(()) => {
-                            attempt = self.next_attempt(attempt);
-                            continue;
-                        }
-                        Err(Refusal::Denied) => {
-                            self.token = run.sign_in(&run.options.agents[self.index], self.index).await?;
-                        }
-                        Err(Refusal::Passing | Refusal::Over) => {}
+            let connected = match second.take() {
+                Some(link) => Ok(link),
+                None => self.reconnect(attempt).await,
+            };
+            let end = match connected {
+                Ok(link) => self.shift(link, attempt).await,
+                Err(refusal) => {
+                    if matches!(refusal, Refusal::Denied) {
+                        self.token = run.sign_in(&run.options.agents[self.index], self.index).await?;
                     }
-                    Counts::add(&run.counts.reconnected);
+                    attempt += 1;
+                    run.pause(wait).await;
+                    wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+                    continue;
                 }
-                Err(Refusal::Denied) => {
-                    self.token = run.sign_in(&run.options.agents[self.index], self.index).await?;
-                }
-                Err(Refusal::Passing | Refusal::Over) => {}
+            };
+            wait = LOAD_RECONNECT_WAIT;
+            if matches!(end, End::Denied) {
+                self.token = run.sign_in(&run.options.agents[self.index], self.index).await?;
             }
-            attempt += 1;
-            run.pause(wait).await;
-            wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+            match end {
+                End::Left => attempt = self.next_attempt(attempt),
+                End::Lost | End::Denied => {
+                    attempt += 1;
+                    self.wait_after_loss().await;
+                }
+                End::Moved(link, offset) => (attempt, second) = (attempt + offset, Some(*link)),
+            }
+            self.chats.values_mut().for_each(|chat| chat.part.disconnected());
         }
         let until = (self.room, run.now());
         self.chats.values_mut().for_each(|chat| chat.note_end(&mut self.log, until));
@@ -119,12 +130,36 @@ impl Desk {
         if self.leaving { attempt + 1 } else { 0 }
     }
 
-    /// Works on one connection, until it is lost, or the run is over, or one that is away is called home.
-    async fn shift(&mut self, link: &mut SocketLink, is_away: bool) -> Stands {
+    /// An agent with an unacknowledged write reconnects at once, unless that has happened too often.
+    async fn wait_after_loss(&mut self) {
+        Counts::add(&self.run.counts.reconnected);
+        if !(self.monitor.lost() && self.chats.values().any(Chat::waits)) {
+            Clock::sleep(self.run.jitter(LOAD_RECONNECT_WAIT)).await;
+        }
+    }
+
+    async fn reconnect(&mut self, attempt: usize) -> Result<SocketLink, Refusal> {
+        let began = self.run.now();
+        let link = self.connect(attempt).await?;
+        self.monitor.connected(began);
+        Ok(link)
+    }
+
+    fn connect(&self, attempt: usize) -> Connecting<SocketLink> {
+        let (run, index, token) = (Arc::clone(&self.run), self.index, self.token.clone());
+        let watches = self.chats.values().filter(|chat| chat.part.open).count();
+        Box::pin(async move {
+            let base = run.url(&run.options.staff_urls, index, attempt);
+            let path = format!("/v1/agents/me/ws?watches={watches}");
+            SocketLink::connect(base, &path, &token, run.connection()).await
+        })
+    }
+
+    /// Works on one connection until it ends.
+    async fn shift(&mut self, mut link: SocketLink, attempt: usize) -> End {
         let run = Arc::clone(&self.run);
         let calls = run.calls_home();
-        self.heard = run.now();
-        self.ready_at = Some(self.heard);
+        self.ready_at = Some(run.now());
         self.leaving = false;
         self.left.clear();
         self.chats.values_mut().for_each(Chat::ask_again);
@@ -133,35 +168,45 @@ impl Desk {
         // Where something was said last is heard first.
         open.sort_unstable_by(|one, other| other.cmp(one));
         for (_, session) in open {
-            self.watch(link, session).await?;
+            self.watch(&mut link, session);
             self.wake(session, 0);
         }
+        let mut over = pin!(run.over.cancelled());
         loop {
-            self.look(link).await?;
-            let Some(got) = run.over.run_until_cancelled(timeout(self.patience(), link.next())).await else {
-                let _ = link.send(json(&Op::State { id: "not-ready", state: "not_ready" })).await;
-                link.leave().await;
-                return Ok(());
+            self.look(&mut link);
+            let wait = self.patience();
+            let turn = tokio::select! {
+                biased;
+                turn = self.monitor.next(&mut link, wait, IDLE_PING) => turn,
+                () = &mut over => break,
             };
-            match got {
-                Ok(Got::Frame(text)) => self.hear(link, &text).await?,
-                Ok(Got::Lost | Got::Over) => return Err(Refusal::Passing),
-                Ok(Got::Denied) => return Err(Refusal::Denied),
-                Err(_) => self.check(link).await?,
+            match turn {
+                Turn::Got(Got::Frame(text)) => self.hear(&mut link, &text),
+                Turn::Got(Got::Lost | Got::Over) => return End::Lost,
+                Turn::Got(Got::Denied) => return End::Denied,
+                Turn::Timer if self.is_overdue() => return End::Lost,
+                Turn::Timer => {}
+                Turn::OpenSecond(offset) => {
+                    let connecting = self.connect(attempt + offset);
+                    self.monitor.race(connecting, offset);
+                }
+                Turn::Moved(second, offset) => return End::Moved(Box::new(second), offset),
             }
             // Who has not come in yet waits for the answer to an accepted offer.
-            let waits = self.chats.values().any(Chat::waits);
-            if (self.leaving || (is_away && run.calls_home() != calls)) && !waits {
-                return Ok(());
+            let leaves = self.leaving || (attempt > 0 && run.calls_home() != calls);
+            if leaves && !self.chats.values().any(Chat::waits) {
+                return End::Left;
             }
         }
+        link.write(json(&Op::State { id: "not-ready", state: "not_ready" }));
+        link.leave().await;
+        End::Left
     }
 
-    async fn watch(&mut self, link: &mut SocketLink, session: SessionId) -> Stands {
-        let Some(chat) = self.chats.get_mut(&session) else { return Ok(()) };
+    fn watch(&mut self, link: &mut SocketLink, session: SessionId) {
+        let Some(chat) = self.chats.get_mut(&session) else { return };
         chat.part.listen(&mut self.log, link.number, chat.part.last_seq);
-        let op = Op::Watch { session: &chat.id, from: chat.part.last_seq };
-        stands(link.send(json(&op)).await)
+        link.notify(json(&Op::Watch { session: &chat.id, from: chat.part.last_seq }));
     }
 
     fn wake(&mut self, session: SessionId, at: Micros) {
@@ -174,29 +219,28 @@ impl Desk {
 
     /// How long to wait for a frame before looking around.
     fn patience(&self) -> Duration {
-        let silence = LOAD_AGENT_SILENCE / 5;
         if self.leaving {
-            return silence;
+            return CHECK_EVERY;
         }
         let wake = self.wakes.peek().map(|Reverse((at, _))| *at);
         let next = wake.into_iter().chain(self.ready_at).min();
-        next.map_or(silence, |at| {
-            Duration::from_micros(at.saturating_sub(self.run.now()).max(500)).min(silence)
+        next.map_or(CHECK_EVERY, |at| {
+            Duration::from_micros(at.saturating_sub(self.run.now()).max(500)).min(CHECK_EVERY)
         })
     }
 
     /// Does what is due by the clock.
-    async fn look(&mut self, link: &mut SocketLink) -> Stands {
+    fn look(&mut self, link: &mut SocketLink) {
         let now = self.run.now();
         if self.leaving {
-            return Ok(());
+            return;
         }
         if self.run.is_late() && !std::mem::replace(&mut self.late, true) {
             let all: Vec<SessionId> = self.chats.keys().copied().collect();
             all.into_iter().for_each(|session| self.wake(session, now));
         }
         if self.ready_at.take_if(|at| *at <= now).is_some() {
-            stands(link.send(json(&Op::State { id: &ready_id(link.number), state: "ready" })).await)?;
+            link.write(json(&Op::State { id: &ready_id(link.number), state: "ready" }));
         }
         while let Some(&Reverse((at, session))) = self.wakes.peek() {
             if at > now {
@@ -205,56 +249,47 @@ impl Desk {
             self.wakes.pop();
             let counts = |chat: &mut Chat| chat.wake.take_if(|wake| *wake == at).is_some();
             if self.chats.get_mut(&session).is_some_and(counts) {
-                self.go_on(link, session).await?;
+                self.go_on(link, session);
             }
         }
-        Ok(())
     }
 
     /// Says what is due in a session, or concludes.
-    async fn go_on(&mut self, link: &mut SocketLink, session: SessionId) -> Stands {
-        let Some(chat) = self.chats.get_mut(&session).filter(|_| !self.leaving) else { return Ok(()) };
+    fn go_on(&mut self, link: &mut SocketLink, session: SessionId) {
+        let Some(chat) = self.chats.get_mut(&session).filter(|_| !self.leaving) else { return };
         let room = self.room;
-        if let Some(next) = chat.beside((&self.run, &mut self.log), (link, room)).await? {
+        if let Some(next) = chat.beside((&self.run, &mut self.log), (link, room)) {
             self.wake(session, next);
-            return Ok(());
+            return;
         }
         let carrier = Carrier { connection: link.number, session: Some(&chat.id) };
-        let mut spoke = false;
         let next = loop {
             match chat.part.due(&mut self.log, carrier) {
-                Due::Say(text) => {
-                    spoke = true;
-                    stands(link.feed(text).await)?;
-                }
+                Due::Say(text) => link.write(text),
                 Due::At(at) => break Some(at),
                 Due::Nothing => break None,
             }
         };
-        if spoke {
-            stands(link.flush().await)?;
-        }
         let now = self.run.now();
         let next = if chat.part.is_finished() {
-            chat.conclude((&self.run, &mut self.log), (link, room)).await?
+            chat.conclude((&self.run, &mut self.log), (link, room))
         } else {
             next
         };
         if let Some(at) = next {
             self.wake(session, at.max(now + 500));
         }
-        Ok(())
     }
 
-    async fn hear(&mut self, link: &mut SocketLink, text: &str) -> Stands {
-        self.heard = self.run.now();
+    fn hear(&mut self, link: &mut SocketLink, text: &str) {
         let Ok(frame) = serde_json::from_str::<Frame<'_>>(text) else {
             self.run.counts.refused("a staff frame", "cannot be parsed");
-            return Ok(());
+            return;
         };
+        self.monitor.received(&frame);
         self.leaving |= frame.resume.is_some();
         if let Some(offer) = &frame.offer {
-            return self.offered(link, offer).await;
+            return self.offered(link, offer);
         }
         if let Some(ended) = &frame.offer_ended {
             self.offer_ended(ended);
@@ -266,28 +301,28 @@ impl Desk {
             if let Some(refused) = &frame.refused {
                 self.refused_at_all(refused, link.number);
             }
-            return Ok(());
+            return;
         };
         if let Some(event) = &frame.event {
             if event.seq == 1 && !self.chats.contains_key(&session) {
-                return self.unwatch(link, session).await;
+                return self.unwatch(link, session);
             }
             self.event(session, event, link.number);
         }
         if frame.ack.as_ref().is_some_and(|ack| self.concluded(session, ack)) {
-            return self.unwatch(link, session).await;
+            return self.unwatch(link, session);
         }
         if let Some(refused) = &frame.refused {
             self.refused(session, refused);
         }
-        self.go_on(link, session).await
+        self.go_on(link, session);
     }
 
     /// Follows a conversation no longer that the agent has done with. Once may not be enough: their journal may hear late that it was
     /// theirs, and then it is streamed once more. Should it be given back, it begins anew.
-    async fn unwatch(&mut self, link: &mut SocketLink, session: SessionId) -> Stands {
+    fn unwatch(&mut self, link: &mut SocketLink, session: SessionId) {
         self.left.insert(session);
-        stands(link.send(json(&Op::Unwatch { session: &session.to_string() })).await)
+        link.notify(json(&Op::Unwatch { session: &session.to_string() }));
     }
 
     /// A refusal of something that is about no session.
@@ -299,11 +334,11 @@ impl Desk {
     }
 
     /// Accepts an offer of this run; declines those of runs that are gone.
-    async fn offered(&mut self, link: &mut SocketLink, offer: &Offer<'_>) -> Stands {
+    fn offered(&mut self, link: &mut SocketLink, offer: &Offer<'_>) {
         let (reservation, id) = (offer.reservation.0.as_ref(), offer.session.0.as_ref());
         let number = offer.nick.as_ref().and_then(|nick| self.run.number(&nick.0));
         let (Some(number), Some(session)) = (number, SessionId::parse(id)) else {
-            return stands(link.send(json(&Op::Decline { reservation, session: id })).await);
+            return link.write(json(&Op::Decline { reservation, session: id }));
         };
         // Its own transfer may bring it back before the answer to that.
         self.chats
@@ -314,7 +349,7 @@ impl Desk {
         // the same id.
         chat.is_offered(reservation, offer.queue.as_ref().map(|queue| &*queue.0), answer_at);
         chat.part.listen(&mut self.log, chat.heard_on(link.number), 0);
-        self.go_on(link, session).await
+        self.go_on(link, session);
     }
 
     /// An offer that ended before this agent joined is another agent's now.
@@ -383,25 +418,13 @@ impl Desk {
         }
     }
 
-    /// Nothing was heard for a while.
-    async fn check(&mut self, link: &mut SocketLink) -> Stands {
+    fn is_overdue(&self) -> bool {
         let now = self.run.now();
-        stands(!self.chats.values().any(|chat| chat.part.is_overdue(now)))?;
-        let waits = self.chats.values().filter_map(|chat| chat.part.waits_since()).min();
-        let patience = micros(if waits.is_some() { LOAD_DOUBT } else { LOAD_AGENT_SILENCE });
-        let since = self.heard.max(waits.unwrap_or(0));
-        if now < since + patience {
-            return Ok(());
-        }
-        stands(now < since + 2 * patience && link.send(json(&Op::Ping)).await)
+        self.chats.values().any(|chat| chat.part.is_overdue(now))
     }
 }
 
 /// The id of "ready" on a connection.
 fn ready_id(connection: u32) -> String {
     format!("ready-{connection}")
-}
-
-fn stands(yes: bool) -> Stands {
-    if yes { Ok(()) } else { Err(Refusal::Passing) }
 }

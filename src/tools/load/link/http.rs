@@ -9,8 +9,8 @@ use tokio::time::timeout;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
 use super::super::run::Run;
-use super::Got;
 use super::wire::Page;
+use super::{Connection, Got};
 use crate::limits::{LOAD_CONNECT_WAIT, LOAD_INBOX_FRAMES};
 use crate::tools::clock::Clock;
 
@@ -25,12 +25,15 @@ pub(in super::super) struct HttpLink {
     inbox: Receiver<Got>,
     /// Its number in the history.
     pub number: u32,
+    writes: u32,
     /// Ends the tasks of this link when it is dropped.
     _stop: DropGuard,
 }
 
 struct Shared {
     run: Arc<Run>,
+    /// Address of the node.
+    base: String,
     /// Address of the session at one node.
     session: String,
     token: String,
@@ -39,33 +42,69 @@ struct Shared {
 }
 
 impl HttpLink {
-    /// Begins to listen after seq `from`, by long polling or to one stream; `session` is the session's address at one node.
-    pub fn open(run: &Arc<Run>, (session, token): (String, &str), is_polled: bool, from: u64) -> Self {
+    /// Begins to listen to a session at `base` after seq `from`, by long polling or to one stream.
+    pub fn open(run: &Arc<Run>, (base, id, token): (&str, &str, &str), is_polled: bool, from: u64) -> Self {
         let (frames, inbox) = channel(LOAD_INBOX_FRAMES);
         let stop = CancellationToken::new();
-        let token = token.to_owned();
-        let shared = Arc::new(Shared { run: Arc::clone(run), session, token, frames, stop: stop.clone() });
+        let shared = Arc::new(Shared {
+            run: Arc::clone(run),
+            base: base.to_owned(),
+            session: format!("{base}/v1/sessions/{id}"),
+            token: token.to_owned(),
+            frames,
+            stop: stop.clone(),
+        });
         let listener = Arc::clone(&shared);
         shared.spawn(async move {
             let end = if is_polled { listener.poll(from).await } else { listener.stream(from).await };
             let _ = listener.frames.send(end).await;
         });
-        Self { shared, inbox, number: run.connection(), _stop: stop.drop_guard() }
+        Self { shared, inbox, number: run.connection(), writes: 0, _stop: stop.drop_guard() }
     }
 
-    /// Sends a request without waiting; its answer comes out as a frame. It always says that the connection stands.
-    pub fn post(&self, what: &'static str, body: String) -> bool {
+    /// Whether the node at `base` responds to a request that does not use its store.
+    pub async fn responds(run: &Run, base: &str) -> bool {
+        let request = run.http.get(format!("{base}/v1/services/{}", run.options.service));
+        let Ok(response) = request.send().await else { return false };
+        // A server error may come from a proxy. Reading the body returns the connection to the pool.
+        !response.status().is_server_error() && response.bytes().await.is_ok()
+    }
+
+    /// Whether a ping reaches the same node as the other requests. A single address may be a load balancer.
+    pub fn can_ping(&self) -> bool {
+        self.shared.run.options.urls.len() > 1
+    }
+
+    /// Sends a request without waiting; its answer comes out as a frame.
+    pub fn post(&mut self, what: &'static str, body: String) {
+        self.writes += 1;
         let shared = Arc::clone(&self.shared);
         self.shared.spawn(async move {
             let got = shared.request(what, body).await.unwrap_or(Got::Lost);
             let _ = shared.frames.send(got).await;
         });
-        true
+    }
+}
+
+impl Connection for HttpLink {
+    async fn next(&mut self) -> Got {
+        self.inbox.recv().await.unwrap_or(Got::Lost)
     }
 
-    /// The next that comes out.
-    pub async fn next(&mut self) -> Got {
-        self.inbox.recv().await.unwrap_or(Got::Lost)
+    fn ping(&mut self) {
+        if !self.can_ping() {
+            return;
+        }
+        let shared = Arc::clone(&self.shared);
+        self.shared.spawn(async move {
+            if Self::responds(&shared.run, &shared.base).await {
+                let _ = shared.frames.send(Got::Frame("{\"pong\":true}".into())).await;
+            }
+        });
+    }
+
+    fn take_writes(&mut self) -> u32 {
+        std::mem::take(&mut self.writes)
     }
 }
 

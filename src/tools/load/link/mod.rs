@@ -2,14 +2,17 @@
 //! sends go in, and a lost connection says so once. Never reconnects and never keeps a message: that is for the caller.
 
 mod http;
+mod monitor;
 pub(super) mod owners;
 pub(super) mod rest;
 mod socket;
+pub(super) mod watchdog;
 pub(super) mod wire;
 
 use tokio_tungstenite::tungstenite::Utf8Bytes;
 
 pub(super) use http::HttpLink;
+pub(super) use monitor::{Connecting, Monitor, Turn};
 pub(super) use socket::SocketLink;
 
 /// What came out of a connection.
@@ -47,6 +50,16 @@ impl Refusal {
     }
 }
 
+/// What a [`Monitor`] needs of a connection.
+pub(super) trait Connection {
+    /// Sends what is queued, and returns the next frame. Cancel safe.
+    fn next(&mut self) -> impl Future<Output = Got> + Send;
+    /// Requests a pong, which a node sends without using its store.
+    fn ping(&mut self);
+    /// The number of writes since the last call that the server will acknowledge.
+    fn take_writes(&mut self) -> u32;
+}
+
 /// A customer's connection.
 pub(super) enum Link {
     /// Both directions on a WebSocket.
@@ -72,43 +85,42 @@ impl Link {
         }
     }
 
-    /// Sends a message: a frame on a socket, the body of a request otherwise. On a socket it leaves with the next flush.
-    pub async fn say(&mut self, text: String) -> bool {
+    /// Sends a message: a frame on a socket, the body of a request otherwise.
+    pub fn say(&mut self, text: String) {
         match self {
-            Self::Socket(socket) => socket.feed(text).await,
+            Self::Socket(socket) => socket.write(text),
             Self::Http(http) => http.post("messages", text),
         }
     }
 
     /// Asks for the end of the session, under an id.
-    pub async fn close_session(&mut self, id: &str) -> bool {
+    pub fn close_session(&mut self, id: &str) {
         match self {
-            Self::Socket(socket) => socket.send(wire::json(&wire::Op::Close { id })).await,
+            Self::Socket(socket) => socket.write(wire::json(&wire::Op::Close { id })),
             Self::Http(http) => http.post("close", format!("{{\"id\":\"{id}\"}}")),
         }
     }
+}
 
-    /// Asks for a sign of life.
-    pub async fn ping(&mut self) -> bool {
-        match self {
-            Self::Socket(socket) => socket.send(wire::json(&wire::Op::Ping)).await,
-            Self::Http(_) => true,
-        }
-    }
-
-    /// Lets out what was sent. Says whether the connection still stands.
-    pub async fn flush(&mut self) -> bool {
-        match self {
-            Self::Socket(socket) => socket.flush().await,
-            Self::Http(_) => true,
-        }
-    }
-
-    /// The next that comes out; may be dropped half-way without losing anything.
-    pub async fn next(&mut self) -> Got {
+impl Connection for Link {
+    async fn next(&mut self) -> Got {
         match self {
             Self::Socket(socket) => socket.next().await,
             Self::Http(http) => http.next().await,
+        }
+    }
+
+    fn ping(&mut self) {
+        match self {
+            Self::Socket(socket) => socket.ping(),
+            Self::Http(http) => http.ping(),
+        }
+    }
+
+    fn take_writes(&mut self) -> u32 {
+        match self {
+            Self::Socket(socket) => socket.take_writes(),
+            Self::Http(http) => http.take_writes(),
         }
     }
 }

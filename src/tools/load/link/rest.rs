@@ -8,7 +8,7 @@ use serde_json::json;
 use super::super::options::Credential;
 use super::super::run::Run;
 use super::super::strew::canary;
-use crate::limits::{LOAD_DOUBT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
+use crate::limits::{LOAD_CREATE_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
 
 /// A created session.
 #[derive(Debug, Deserialize)]
@@ -50,7 +50,7 @@ impl Run {
         let answer = self
             .until_answered(&self.options.urls, number, |base| {
                 let request = self.http.post(format!("{base}/v1/sessions"));
-                request.header("idempotency-key", &key).json(&body).timeout(2 * LOAD_DOUBT)
+                request.header("idempotency-key", &key).json(&body).timeout(LOAD_CREATE_WAIT)
             })
             .await?;
         ensure!(

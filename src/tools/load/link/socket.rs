@@ -1,5 +1,9 @@
 //! A WebSocket of a load client, with small buffers since a run has thousands. Never reconnects.
 
+use std::collections::VecDeque;
+use std::future::poll_fn;
+use std::task::{Context, Poll, ready};
+
 use futures_util::{SinkExt, StreamExt};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
@@ -9,14 +13,23 @@ use tokio_tungstenite::tungstenite::protocol::{CloseFrame, WebSocketConfig};
 use tokio_tungstenite::tungstenite::{Error, Message};
 use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 
-use super::{Got, Refusal};
-use crate::limits::{LOAD_ANSWER_WAIT, LOAD_CONNECT_WAIT};
+use super::wire::{Op, json};
+use super::{Connection, Got, Refusal};
+use crate::limits::LOAD_CONNECT_WAIT;
+
+/// Frames that are read while writes wait, so that the responses to one read leave in one system call.
+const READS_PER_FLUSH: u32 = 16;
 
 /// A WebSocket.
 pub(in super::super) struct SocketLink {
     stream: WebSocketStream<TcpStream>,
     /// Its number in the history.
     pub number: u32,
+    /// Frames that leave with the next flush. The client's window of unacknowledged writes limits them.
+    queue: VecDeque<String>,
+    /// Frames read since the oldest unflushed frame was queued; `None` if all are flushed.
+    unflushed_reads: Option<u32>,
+    writes: u32,
 }
 
 impl SocketLink {
@@ -24,7 +37,8 @@ impl SocketLink {
     /// that was stopped does, is given up as soon as one that is not there.
     pub async fn connect(base: &str, path: &str, token: &str, number: u32) -> Result<Self, Refusal> {
         let opened = timeout(LOAD_CONNECT_WAIT, Self::open(base, path, token)).await;
-        opened.unwrap_or(Err(Refusal::Passing)).map(|stream| Self { stream, number })
+        let stream = opened.unwrap_or(Err(Refusal::Passing))?;
+        Ok(Self { stream, number, queue: VecDeque::new(), unflushed_reads: None, writes: 0 })
     }
 
     async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<TcpStream>, Refusal> {
@@ -46,36 +60,76 @@ impl SocketLink {
         }
     }
 
-    /// Sends a frame with the next flush. Says whether the connection still stands.
-    pub async fn feed(&mut self, text: String) -> bool {
-        matches!(timeout(LOAD_ANSWER_WAIT, self.stream.feed(Message::text(text))).await, Ok(Ok(())))
+    /// Queues a frame that the server acknowledges.
+    pub fn write(&mut self, text: String) {
+        self.writes += 1;
+        self.notify(text);
     }
 
-    /// Sends a frame at once.
-    pub async fn send(&mut self, text: String) -> bool {
-        self.feed(text).await && self.flush().await
+    /// Queues a frame for which no acknowledgement is expected.
+    pub fn notify(&mut self, text: String) {
+        self.queue.push_back(text);
+        self.unflushed_reads.get_or_insert(0);
     }
 
-    /// Lets out what was fed.
-    pub async fn flush(&mut self) -> bool {
-        matches!(timeout(LOAD_ANSWER_WAIT, self.stream.flush()).await, Ok(Ok(())))
+    fn poll_flush(&mut self, context: &mut Context<'_>) -> Poll<Result<(), Error>> {
+        while !self.queue.is_empty() {
+            ready!(self.stream.poll_ready_unpin(context))?;
+            if let Some(text) = self.queue.pop_front() {
+                self.stream.start_send_unpin(Message::text(text))?;
+            }
+        }
+        ready!(self.stream.poll_flush_unpin(context))?;
+        self.unflushed_reads = None;
+        Poll::Ready(Ok(()))
     }
 
-    /// The next that comes out.
-    pub async fn next(&mut self) -> Got {
+    fn poll_frame(&mut self, context: &mut Context<'_>) -> Poll<Got> {
         loop {
-            match self.stream.next().await {
-                Some(Ok(Message::Text(text))) => return Got::Frame(text),
-                Some(Ok(Message::Close(frame))) => return closed(frame.as_ref()),
+            match ready!(self.stream.poll_next_unpin(context)) {
+                Some(Ok(Message::Text(text))) => return Poll::Ready(Got::Frame(text)),
+                Some(Ok(Message::Close(frame))) => return Poll::Ready(closed(frame.as_ref())),
                 Some(Ok(_)) => {}
-                Some(Err(_)) | None => return Got::Lost,
+                Some(Err(_)) | None => return Poll::Ready(Got::Lost),
             }
         }
     }
 
-    /// Says goodbye; nobody waits for the answer.
+    /// Flushes when there is nothing more to read. A flush that blocks does not keep the client from reading.
+    fn poll_next(&mut self, context: &mut Context<'_>) -> Poll<Got> {
+        let got = self.poll_frame(context);
+        let Some(reads) = &mut self.unflushed_reads else { return got };
+        *reads = reads.saturating_add(u32::from(got.is_ready()));
+        if got.is_ready() && *reads < READS_PER_FLUSH {
+            return got;
+        }
+        match self.poll_flush(context) {
+            Poll::Ready(Err(_)) if got.is_pending() => Poll::Ready(Got::Lost),
+            Poll::Ready(_) | Poll::Pending => got,
+        }
+    }
+
+    /// Sends what is queued and closes, without waiting for a response.
     pub async fn leave(&mut self) {
-        let _ = timeout(LOAD_CONNECT_WAIT, self.stream.close(None)).await;
+        let close = async {
+            poll_fn(|context| self.poll_flush(context)).await?;
+            self.stream.close(None).await
+        };
+        let _ = timeout(LOAD_CONNECT_WAIT, close).await;
+    }
+}
+
+impl Connection for SocketLink {
+    fn next(&mut self) -> impl Future<Output = Got> + Send {
+        poll_fn(|context| self.poll_next(context))
+    }
+
+    fn ping(&mut self) {
+        self.notify(json(&Op::Ping));
+    }
+
+    fn take_writes(&mut self) -> u32 {
+        std::mem::take(&mut self.writes)
     }
 }
 

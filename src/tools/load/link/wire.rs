@@ -28,6 +28,7 @@ pub(in super::super) struct Frame<'a> {
     pub offer_ended: Option<OfferEnded<'a>>,
     /// The node is about to stop.
     pub resume: Option<IgnoredAny>,
+    pub pong: Option<IgnoredAny>,
 }
 
 /// A change was stored.
@@ -185,6 +186,17 @@ pub(in super::super) struct Say<'a> {
     pub after: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub audience: Option<&'static str>,
+}
+
+impl Say<'_> {
+    /// Its JSON, in one allocation unless the text has many escapes.
+    pub fn json(&self) -> String {
+        /// The size of everything but the text.
+        const FIELDS_BYTES: usize = 160;
+        let mut bytes = Vec::with_capacity(self.text.len() + FIELDS_BYTES);
+        serde_json::to_writer(&mut bytes, self).expect("a Vec takes all bytes");
+        String::from_utf8(bytes).expect("JSON is UTF-8")
+    }
 }
 
 /// The other things that a client asks for on a socket.

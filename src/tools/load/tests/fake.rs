@@ -1,9 +1,9 @@
 //! A pretended server: the few routes that the load tool uses, in memory, with faults on demand. It keeps the promises and
 //! nothing else; the real server is tested elsewhere.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{HashMap, HashSet, VecDeque};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use axum::extract::ws::{CloseFrame, Message, WebSocket, WebSocketUpgrade};
 use axum::extract::{Path, Query, State};
@@ -55,6 +55,10 @@ struct Inner {
     faults: Faults,
     sends: AtomicU64,
     sockets: AtomicU64,
+    /// While true, the store hangs: sends get no response, but pings do.
+    store_hangs: AtomicBool,
+    /// Pings on sockets that had a waiting send.
+    pings: AtomicU64,
 }
 
 type Server = Arc<Inner>;
@@ -81,6 +85,8 @@ impl Fake {
             faults,
             sends: AtomicU64::new(0),
             sockets: AtomicU64::new(0),
+            store_hangs: AtomicBool::new(false),
+            pings: AtomicU64::new(0),
         };
         let server = Arc::new(inner);
         let mut ports = Vec::new();
@@ -106,6 +112,17 @@ impl Fake {
         self.server.sockets.load(Ordering::Relaxed)
     }
 
+    /// Makes sends on WebSockets wait, or lets them proceed.
+    pub fn set_store_hangs(&self, hangs: bool) {
+        self.server.store_hangs.store(hangs, Ordering::Relaxed);
+        self.server.changed.send_replace(());
+    }
+
+    /// Pings on WebSockets that had a waiting send.
+    pub fn pings_behind_sends(&self) -> u64 {
+        self.server.pings.load(Ordering::Relaxed)
+    }
+
     pub fn urls(&self) -> Vec<String> {
         self.ports.iter().map(|port| format!("http://127.0.0.1:{port}")).collect()
     }
@@ -119,6 +136,7 @@ fn router(server: Server) -> Router {
         .route("/v1/sessions/{s}/messages", post(message))
         .route("/v1/sessions/{s}/close", post(close))
         .route("/v1/sessions/{s}/transcript", get(transcript))
+        .route("/v1/services/{service}", get(async || "{}"))
         .route("/v1/sign-in", post(sign_in))
         .route("/v1/agents/me/ws", get(staff_socket))
         .with_state(server)
@@ -315,6 +333,7 @@ async fn serve(
     server.sockets.fetch_add(1, Ordering::Relaxed);
     let mut changed = server.changed.subscribe();
     let mut told = HashSet::new();
+    let mut waiting = VecDeque::new();
     loop {
         if let Some(agent) = agent {
             for offer in offers(server, agent, &mut told) {
@@ -334,20 +353,31 @@ async fn serve(
                 let _ = socket.send(Message::text(frame.to_string())).await;
             }
         }
-        tokio::select! {
-            _ = changed.changed() => {}
-            got = socket.recv() => {
-                let Some(Ok(Message::Text(text))) = got else { return };
-                let frame: Value = serde_json::from_str(&text).unwrap();
-                if server.leaves(&frame) {
-                    let _ = socket.send(Message::text(r#"{"resume":{"within_ms":2000}}"#)).await;
-                }
-                match operate(server, watched, agent, &frame) {
-                    Some(Value::Null) => {}
-                    Some(answer) => drop(socket.send(Message::text(answer.to_string())).await),
-                    None => return hang_up(socket).await,
+        let frame = if waiting.is_empty() || server.store_hangs.load(Ordering::Relaxed) {
+            tokio::select! {
+                _ = changed.changed() => continue,
+                got = socket.recv() => {
+                    let Some(Ok(Message::Text(text))) = got else { return };
+                    serde_json::from_str::<Value>(&text).unwrap()
                 }
             }
+        } else {
+            waiting.pop_front().unwrap()
+        };
+        if frame["op"] == "send" && server.store_hangs.load(Ordering::Relaxed) {
+            waiting.push_back(frame);
+            continue;
+        }
+        if frame["op"] == "ping" && !waiting.is_empty() {
+            server.pings.fetch_add(1, Ordering::Relaxed);
+        }
+        if server.leaves(&frame) {
+            let _ = socket.send(Message::text(r#"{"resume":{"within_ms":2000}}"#)).await;
+        }
+        match operate(server, watched, agent, &frame) {
+            Some(Value::Null) => {}
+            Some(answer) => drop(socket.send(Message::text(answer.to_string())).await),
+            None => return hang_up(socket).await,
         }
     }
 }
@@ -420,6 +450,7 @@ fn operate(
             }
             ack(seq)
         }
+        "ping" => Some(json!({"pong": true})),
         "conclude" => ack(server.add(&session, json!({"type": "concluded", "id": "conclude"}))),
         _ => Some(Value::Null),
     }

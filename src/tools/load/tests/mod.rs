@@ -1,7 +1,9 @@
 //! The load tool against a pretended server that keeps its promises, and loses connections, answers and whole nodes.
 
 mod fake;
+mod hung;
 mod pieces;
+mod watchdog;
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::tools::corpus::{Conversation, Turn};
 use crate::tools::history::Side;
-use crate::tools::load::link::wire::{Frame, Say, json};
+use crate::tools::load::link::wire::{Frame, Say};
 use crate::tools::load::options::{Content, Pace};
 use crate::tools::load::plan::{Cue, Pacer, Script};
 
@@ -22,8 +22,9 @@ fn a_turn_needs_what_the_other_side_said_before_it() {
 #[test]
 fn synthetic_texts_have_their_size_and_differ() {
     let script = Script::new(&Content::Synthetic { size: 100, outstanding: 1, talkers: 1 }, 0);
-    let text = |k| script.cue(Side::Customer, k).unwrap().text.into_owned();
+    let text = |k| script.text(Side::Customer, k).into_owned();
     assert_eq!((text(0).len(), text(9_999).len()), (100, 100));
+    assert!(text(7).starts_with("0000000007 xxx"));
     assert_ne!(text(1), text(2));
     assert_eq!(text(1), text(1));
     assert!(script.cue(Side::Agent, 0).is_none());
@@ -40,7 +41,7 @@ fn who_is_no_talker_listens_until_the_run_is_over() {
 
 #[test]
 fn paces_give_intended_starts() {
-    let cue = Cue { needs: 0, at_ms: 4_000, text: Cow::Borrowed("") };
+    let cue = Cue { needs: 0, at_ms: 4_000 };
     let at = |pace, now| Pacer::new(pace).intended(&cue, 1_000_000, now);
     assert_eq!(at(Pace::Fast, 7), 7);
     assert_eq!(at(Pace::Recorded(2.0), 1_500_000), 3_000_000);
@@ -105,7 +106,7 @@ fn options_that_make_no_sense_are_refused() {
 #[test]
 fn a_send_is_a_frame_or_a_body() {
     let say = Say { op: None, session: None, id: "c0", text: "\"", after: 2, audience: None };
-    assert_eq!(json(&say), r#"{"id":"c0","text":"\"","after":2}"#);
+    assert_eq!(say.json(), r#"{"id":"c0","text":"\"","after":2}"#);
     let say = Say { op: Some("send"), session: Some("s"), ..say };
-    assert_eq!(json(&say), r#"{"op":"send","session":"s","id":"c0","text":"\"","after":2}"#);
+    assert_eq!(say.json(), r#"{"op":"send","session":"s","id":"c0","text":"\"","after":2}"#);
 }
