@@ -18,7 +18,11 @@ use crate::load::node;
 /// Longest wait for the floor to serve.
 const PATIENCE: Duration = Duration::from_secs(30);
 /// Share of the floor's rate that the node must reach where the store is busy, and how many sessions make it so.
-const SHARE: (f64, u64) = (0.75, 100);
+const SHARE: (f64, u64) = (1.0, 100);
+/// Each round leaves its sessions open. With the default timers, the node would mark them as absent and close
+/// them later, and those writes would slow Cassandra down during the baseline's rounds.
+const NO_TIMERS: &str = "\n[service.default.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\
+                         longest_wait = \"4000h\"\nidle_alert_after = \"4000h\"\n";
 
 /// Sends on Cassandra beside a floor.
 #[derive(Debug, clap::Args)]
@@ -54,6 +58,8 @@ struct Round {
     looks: f64,
     /// Bytes of keys and values stored per byte of text.
     bytes: f64,
+    /// In a round of the baseline: the percentage of a core that the idle node used meanwhile.
+    idle_node: f64,
 }
 
 /// What runs while the bench runs.
@@ -84,8 +90,14 @@ fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -
     let (mut ours, mut floors, mut bare) = (Vec::new(), Vec::new(), Vec::new());
     for number in 1..=args.rounds {
         let what = (sessions, args.seconds, args.size);
-        ours.push(ground.node_round(what)?);
-        floors.push(ground.floor_round(what)?);
+        // Cassandra speeds up as its JIT compiles, so neither side always runs second.
+        if number % 2 == 1 {
+            ours.push(ground.node_round(what)?);
+            floors.push(ground.floor_round(what)?);
+        } else {
+            floors.push(ground.floor_round(what)?);
+            ours.push(ground.node_round(what)?);
+        }
         bare.push(ground.bare((sessions, args.seconds.min(4), args.size))?);
         let (one, other) = (&ours[number - 1], &floors[number - 1]);
         report.note(format!(
@@ -107,30 +119,37 @@ fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -
             other.whole
         ));
     }
+    add_figures(report, sessions, (&ours, &floors), &bare);
+    Ok(())
+}
+
+fn add_figures(report: &mut Report, sessions: u64, (ours, floors): (&[Round], &[Round]), bare: &[[f64; 3]]) {
     let middle = |rounds: &[Round], of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
     let named = |what: &str| format!("{sessions} sessions: {what}");
-    let share = middle(&ours, |round| round.rate) / middle(&floors, |round| round.rate);
-    report.headline(named("acknowledged sends"), middle(&ours, |round| round.rate), "1/s");
-    report.figure(named("baseline sends"), middle(&floors, |round| round.rate), "1/s");
+    let share = middle(ours, |round| round.rate) / middle(floors, |round| round.rate);
+    report.headline(named("acknowledged sends"), middle(ours, |round| round.rate), "1/s");
+    report.figure(named("baseline sends"), middle(floors, |round| round.rate), "1/s");
     let bound = if sessions >= SHARE.1 { Bound::Least(SHARE.0) } else { Bound::None };
     report.bounded(named("throughput relative to the baseline"), share, ("ratio", bound));
-    let p50 = middle(&ours, |round| round.p50);
-    let [write, look] =
-        [0, 1].map(|at| median(&bare.iter().map(|pair: &[f64; 2]| pair[at]).collect::<Vec<_>>()));
+    let p50 = middle(ours, |round| round.p50);
+    let [write, look, direct] =
+        [0, 1, 2].map(|at| median(&bare.iter().map(|figures: &[f64; 3]| figures[at]).collect::<Vec<_>>()));
+    let share = middle(ours, |round| round.rate) / direct;
+    report.headline(named("throughput relative to inserts without a server"), share, "ratio");
     let most = 1.3 * (write + look) + 0.5;
     let bound = if sessions < SHARE.1 { Bound::Most(most) } else { Bound::None };
     report.bounded(named("acknowledgement, p50"), p50, ("ms", bound));
-    report.figure(named("acknowledgement, p99"), middle(&ours, |round| round.p99), "ms");
-    report.figure(named("baseline acknowledgement, p50"), middle(&floors, |round| round.p50), "ms");
+    report.figure(named("acknowledgement, p99"), middle(ours, |round| round.p99), "ms");
+    report.figure(named("baseline acknowledgement, p50"), middle(floors, |round| round.p50), "ms");
     report.figure(named("bare write, p50"), write, "ms");
     report.figure(named("bare fence check, p50"), look, "ms");
-    report.figure(named("server CPU per send"), middle(&ours, |round| round.micros), "us");
-    report.figure(named("baseline CPU per send"), middle(&floors, |round| round.micros), "us");
-    report.figure(named("Cassandra CPU per send"), middle(&ours, |round| round.stores), "us");
-    report.figure(named("Cassandra CPU per baseline send"), middle(&floors, |round| round.stores), "us");
-    report.figure(named("fence checks"), middle(&ours, |round| round.looks), "1/s");
-    report.figure(named("stored per byte of text"), middle(&ours, |round| round.bytes), "ratio");
-    Ok(())
+    report.figure(named("server CPU per send"), middle(ours, |round| round.micros), "us");
+    report.figure(named("baseline CPU per send"), middle(floors, |round| round.micros), "us");
+    report.figure(named("Cassandra CPU per send"), middle(ours, |round| round.stores), "us");
+    report.figure(named("Cassandra CPU per baseline send"), middle(floors, |round| round.stores), "us");
+    report.figure(named("node CPU during baseline rounds"), middle(floors, |round| round.idle_node), "%");
+    report.figure(named("fence checks"), middle(ours, |round| round.looks), "1/s");
+    report.figure(named("stored per byte of text"), middle(ours, |round| round.bytes), "ratio");
 }
 
 impl Ground {
@@ -146,6 +165,7 @@ impl Ground {
         schema.args(["schema", "apply", "--replication", &format!("datacenter1:{nodes}")]).envs(settings);
         ensure!(schema.status()?.success(), "the schema cannot be applied");
         let center = Center::write("floor", 1, 10)?;
+        std::fs::write(&center.file, std::fs::read_to_string(&center.file)? + NO_TIMERS)?;
         let node = Server::start_with(&folder().join("floor"), &center, (true, &settings))?;
         let floor = Floor::start(&program, &points)?;
         Ok(Self { program, points, node, floor, cluster })
@@ -162,11 +182,15 @@ impl Ground {
         self.program(&["send", url, &numbers[0], &numbers[1], &numbers[2]])
     }
 
-    /// Medians of a write and of a look, milliseconds.
-    fn bare(&self, (at_once, seconds, size): (u64, u64, u64)) -> anyhow::Result<[f64; 2]> {
+    /// With the driver alone: median milliseconds of a write and of a fence check, and writes per second.
+    fn bare(&self, (at_once, seconds, size): (u64, u64, u64)) -> anyhow::Result<[f64; 3]> {
         let numbers = [at_once, seconds, size].map(|number| number.to_string());
         let found = self.program(&["bare", &self.points, &numbers[0], &numbers[1], &numbers[2]])?;
-        Ok([number(&found["write"], "p50")?, number(&found["look"], "p50")?])
+        Ok([
+            number(&found["write"], "p50")?,
+            number(&found["look"], "p50")?,
+            number(&found["write"], "rate")?,
+        ])
     }
 
     fn node_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
@@ -184,7 +208,9 @@ impl Ground {
     }
 
     fn floor_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
-        self.round(&self.floor.url, self.floor.process.id(), what)
+        let before = cpu(self.node.pid())?;
+        let round = self.round(&self.floor.url, self.floor.process.id(), what)?;
+        Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.looks, ..round })
     }
 
     /// `looks` is the round's seconds and `bytes` its sends, warm-up included, for whoever has counters over the whole of it.
@@ -196,7 +222,7 @@ impl Ground {
         let [p50, p99] = [number(&found, "p50")?, number(&found, "p99")?];
         let of = |at: usize| (after[at] - before[at]) * 1e6 / sends.max(1.0);
         let [micros, stores, whole] = [of(0), of(1), of(2)];
-        Ok(Round { rate, p50, p99, micros, stores, whole, looks: seconds, bytes: sends })
+        Ok(Round { rate, p50, p99, micros, stores, whole, looks: seconds, bytes: sends, idle_node: 0.0 })
     }
 
     /// Seconds of processor time that a process, the servers of Cassandra and everybody have used.
