@@ -54,6 +54,29 @@ pub fn cpu(pid: u32) -> anyhow::Result<f64> {
     Ok(ticks as f64 / TICKS)
 }
 
+/// CPU seconds of a process and all its descendants, including those that have exited.
+pub fn tree_cpu(pid: u32) -> anyhow::Result<f64> {
+    Ok(tree_ticks(pid).with_context(|| format!("process {pid} is gone"))? as f64 / TICKS)
+}
+
+fn tree_ticks(pid: u32) -> Option<u64> {
+    let text = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
+    // User and system time of the process, then of the children that it has waited for.
+    let times = text.rsplit_once(')')?.1.split_whitespace().skip(11).take(4);
+    let own = times.map(|ticks| ticks.parse::<u64>().ok()).sum::<Option<u64>>()?;
+    let threads = std::fs::read_dir(format!("/proc/{pid}/task")).ok()?.flatten();
+    let children: String =
+        threads.filter_map(|thread| std::fs::read_to_string(thread.path().join("children")).ok()).collect();
+    Some(own + children.split_whitespace().filter_map(|child| tree_ticks(child.parse().ok()?)).sum::<u64>())
+}
+
+/// Writes out the dirty pages of the benchmarks' file system, so that the next round does not wait for them.
+pub fn flush_disk() -> anyhow::Result<()> {
+    let status = std::process::Command::new("sync").arg("--file-system").arg(super::folder()).status();
+    anyhow::ensure!(status.context("cannot run sync")?.success(), "sync failed");
+    Ok(())
+}
+
 /// Seconds of processor time that everybody has used.
 pub fn busy() -> anyhow::Result<f64> {
     let text = std::fs::read_to_string("/proc/stat")?;

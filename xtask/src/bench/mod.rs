@@ -10,6 +10,7 @@ mod long;
 pub mod machine;
 mod pace;
 mod parked;
+mod peers;
 pub mod report;
 mod reports;
 mod sends;
@@ -19,10 +20,14 @@ mod webhooks;
 
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::OnceLock;
 
 use anyhow::Context as _;
 
 use crate::{providers, step};
+
+/// The value of `--binary`.
+static BINARY: OnceLock<PathBuf> = OnceLock::new();
 
 /// Measure what the node takes of this machine.
 #[derive(Debug, clap::Args)]
@@ -33,6 +38,8 @@ Use an idle machine: a compiler running alongside halves the results. Exits with
 Examples:
   cargo xtask bench sends
   cargo xtask bench sends --rounds 5 --seconds 20 --outstanding 4 --verbose
+  cargo xtask bench sends --binary /usr/local/bin/holdfast
+  cargo xtask bench peers --baseline old/holdfast
   cargo xtask bench sockets --count 9000
   cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses them
   cargo xtask bench parked --count 100000
@@ -45,8 +52,11 @@ Examples:
 )]
 pub struct Args {
     /// Use the existing release binary
-    #[arg(long)]
+    #[arg(long, global = true)]
     no_build: bool,
+    /// Use this binary as the node and the load client, instead of building one
+    #[arg(long, global = true, value_name = "FILE", value_parser = existing_file)]
+    binary: Option<PathBuf>,
     /// Print every figure, not only the summary
     #[arg(long, global = true)]
     verbose: bool,
@@ -59,6 +69,8 @@ pub struct Args {
 enum What {
     /// Durable sends per second at 100 sessions, compared with raw fsync and PostgreSQL
     Sends(sends::Args),
+    /// Durable sends per second, compared with PostgreSQL, Redis streams and ejabberd
+    Peers(peers::Args),
     /// Memory per idle WebSocket, and send latency with 10,000 idle connections
     Sockets(sockets::Args),
     /// Memory and startup time with a million dormant sessions
@@ -81,15 +93,21 @@ enum What {
 
 /// Builds, measures, prints, writes.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    if !args.no_build {
+    if let What::Peers(peers) = &args.what {
+        peers.check_packages()?;
+    }
+    if let Some(binary) = &args.binary {
+        BINARY.get_or_init(|| binary.clone());
+    } else if !args.no_build {
         step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
-        if matches!(args.what, What::Inbound(_) | What::DeadWebhook(_)) {
-            providers::build("release")?;
-        }
+    }
+    if !args.no_build && matches!(args.what, What::Inbound(_) | What::DeadWebhook(_)) {
+        providers::build("release")?;
     }
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
     let report = match &args.what {
         What::Sends(args) => sends::run(args),
+        What::Peers(args) => peers::run(args),
         What::Sockets(args) => sockets::run(args),
         What::Dormant(args) => dormant::run(args),
         What::Parked(args) => parked::run(args),
@@ -114,7 +132,14 @@ fn folder() -> PathBuf {
 
 /// The binary under measurement.
 fn holdfast() -> PathBuf {
-    step::target().join("release").join("holdfast")
+    BINARY.get().cloned().unwrap_or_else(|| step::target().join("release").join("holdfast"))
+}
+
+/// Parses an argument that names a file, and makes the path absolute.
+fn existing_file(argument: &str) -> anyhow::Result<PathBuf> {
+    let path = std::path::absolute(argument)?;
+    anyhow::ensure!(path.is_file(), "there is no such file");
+    Ok(path)
 }
 
 /// Fills the store in `data` with sessions as workers would have left them. The ids of some of them.

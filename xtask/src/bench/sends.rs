@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
-use super::beside::fsync;
-use super::beside::postgres::Postgres;
-use super::machine::{cpu, now, pause};
+use super::beside::round::{Cost, Round, Sample, Workload};
+use super::beside::{fsync, postgres};
+use super::machine::cpu;
 use super::report::{Bound, Report, median};
 use super::server::{Center, Server};
 use super::{folder, machine};
@@ -41,13 +41,13 @@ pub struct Args {
 }
 
 /// One round of the node.
-struct Round {
-    rate: f64,
-    /// p50, p99, p99.9, max in milliseconds.
-    latency: [f64; 4],
-    micros: f64,
-    busy: f64,
-    client: f64,
+pub struct Measured {
+    /// The figures that other systems have too.
+    pub round: Round,
+    /// Latencies in milliseconds.
+    p999: f64,
+    max: f64,
+    /// Resident bytes when the sending ends.
     memory: f64,
 }
 
@@ -55,82 +55,83 @@ struct Round {
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("sends");
     machine::note_load(&mut report)?;
-    let center = Center::write("sends", AGENTS, args.sessions.div_ceil(AGENTS) + 5)?;
-    let postgres = if args.no_postgres { None } else { Postgres::start(&folder())? };
-    if postgres.is_none() {
+    let center = center("sends", args.sessions)?;
+    let workload =
+        Workload { clients: args.sessions, size: args.size, time: Duration::from_secs(args.seconds) };
+    let with_postgres = !args.no_postgres && postgres::is_installed();
+    if !with_postgres {
         report.note("skipping PostgreSQL (apt package postgresql)");
     }
     let (mut rounds, mut disk, mut inserts) = (Vec::new(), Vec::new(), Vec::new());
     for number in 1..=args.rounds {
-        let round = node(args, &center)?;
-        disk.push(fsync::rate(&folder(), Duration::from_secs(3))?);
-        let insert = postgres.as_ref().map(|postgres| postgres.rate(Duration::from_secs(5))).transpose()?;
-        let [p50, p99, p999, _] = round.latency;
+        let node =
+            measure(&Server::start(&folder().join("sends"), &center, true)?, workload, args.outstanding)?;
+        let appends = fsync::rate(&folder(), Duration::from_secs(3))?;
+        let short = Workload { time: Duration::from_secs(5), ..workload };
+        let insert = with_postgres.then(|| postgres::round(short, &[])).transpose()?;
+        let Round { rate, p50, p99, cost } = node.round;
         report.note(format!(
-            "round {number}: {:.0} sends/s, p50 {p50:.2} p99 {p99:.2} p99.9 {p999:.2} ms, {:.1} us CPU per send; disk {:.0}/s; PostgreSQL {:.0}/s",
-            round.rate, round.micros, disk[disk.len() - 1], insert.unwrap_or_default().0
+            "round {number}: {rate:.0} sends/s, p50 {p50:.2} p99 {p99:.2} p99.9 {:.2} ms, \
+             {:.1} us CPU per send; disk {appends:.0}/s{}",
+            node.p999,
+            cost.server,
+            insert.map(|insert| format!("; PostgreSQL {:.0}/s", insert.rate)).unwrap_or_default()
         ));
+        disk.push(appends);
         inserts.extend(insert);
-        rounds.push(round);
+        rounds.push(node);
     }
-    let middle = |of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
-    let rate = middle(|round| round.rate);
+    let middle = |of: fn(&Measured) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
+    let rate = middle(|node| node.round.rate);
     report.bounded("acknowledged sends", rate, ("1/s", Bound::Least(10_000.0)));
-    report.headline("send to acknowledgement, p50", middle(|round| round.latency[0]), "ms");
-    report.bounded(
-        "send to acknowledgement, p99",
-        middle(|round| round.latency[1]),
-        ("ms", Bound::Most(20.0)),
-    );
-    report.figure("send to acknowledgement, p99.9", middle(|round| round.latency[2]), "ms");
-    report.figure("send to acknowledgement, max", middle(|round| round.latency[3]), "ms");
-    report.figure("server CPU per send", middle(|round| round.micros), "us");
-    report.figure("server CPU", middle(|round| round.busy) * 100.0, "%");
-    report.figure("client CPU", middle(|round| round.client) * 100.0, "%");
-    report.figure("server memory at the end", middle(|round| round.memory) / 1e6, "MB");
+    report.headline("send to acknowledgement, p50", middle(|node| node.round.p50), "ms");
+    report.bounded("send to acknowledgement, p99", middle(|node| node.round.p99), ("ms", Bound::Most(20.0)));
+    report.figure("send to acknowledgement, p99.9", middle(|node| node.p999), "ms");
+    report.figure("send to acknowledgement, max", middle(|node| node.max), "ms");
+    report.figure("server CPU per send", middle(|node| node.round.cost.server), "us");
+    report.figure("client CPU per send", middle(|node| node.round.cost.client), "us");
+    report.figure("server CPU", middle(|node| node.round.cost.server * node.round.rate) / 1e4, "%");
+    report.figure("client CPU", middle(|node| node.round.cost.client * node.round.rate) / 1e4, "%");
+    report.figure("server memory at the end", middle(|node| node.memory) / 1e6, "MB");
     report.figure("raw disk: grouped appends with fdatasync", median(&disk), "1/s");
     report.figure("sends per grouped append", rate / median(&disk), "ratio");
     if !inserts.is_empty() {
-        let (rates, waits): (Vec<_>, Vec<_>) = inserts.into_iter().unzip();
-        report.figure("PostgreSQL: single inserts, 100 clients", median(&rates), "1/s");
-        report.figure("PostgreSQL: average latency", median(&waits), "ms");
+        let (rates, waits): (Vec<_>, Vec<_>) = inserts.iter().map(|insert| (insert.rate, insert.p50)).unzip();
+        report.figure("PostgreSQL: single inserts", median(&rates), "1/s");
+        report.figure("PostgreSQL: latency, p50", median(&waits), "ms");
         report.figure("sends per PostgreSQL insert", rate / median(&rates), "ratio");
     }
     Ok(report)
 }
 
-fn node(args: &Args, center: &Center) -> anyhow::Result<Round> {
-    let server = Server::start(&folder().join("sends"), center, true)?;
-    let mut load = server.load(AGENTS);
-    load.args(["--synthetic", "--size", &args.size.to_string(), "--sessions", &args.sessions.to_string()]);
-    load.args(["--duration", &args.seconds.to_string(), "--outstanding", &args.outstanding.to_string()]);
-    let client =
-        load.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().context("holdfast load cannot be run")?;
-    let (micros, busy, in_client) = watch(&server, client.id(), Duration::from_secs(args.seconds))?;
-    let memory = machine::memory(server.pid())?;
-    let said = outcome(client)?;
-    let rate = after(&said, "acknowledged sends per second ")?;
-    let line =
-        said.lines().find(|line| line.starts_with("send to acknowledgement")).context("no latencies")?;
-    let latency = [after(line, "p50 ")?, after(line, "p99 ")?, after(line, "p99.9 ")?, after(line, "max ")?];
-    Ok(Round { rate, latency, micros, busy, client: in_client, memory })
+/// Writes a configuration whose agents can take all sessions.
+pub fn center(name: &str, sessions: u32) -> anyhow::Result<Center> {
+    Center::write(name, AGENTS, sessions.div_ceil(AGENTS) + 5)
 }
 
-/// Server's microseconds per send, server's and client's processors, all of the middle of the run: signing in and reading
-/// transcripts back are no sends.
-fn watch(server: &Server, client: u32, time: Duration) -> anyhow::Result<(f64, f64, f64)> {
-    let began = now();
-    let patience = Duration::from_secs(60);
-    while server.metric(SENDS)? < 1_000.0 && began.elapsed() < patience {
-        pause(Duration::from_millis(100));
+/// Runs `holdfast load`, which also reads every transcript back and checks it.
+pub fn measure(server: &Server, workload: Workload, outstanding: u32) -> anyhow::Result<Measured> {
+    let Workload { clients, size, time } = workload;
+    let mut load = server.load(AGENTS);
+    load.args(["--synthetic", "--size", &size.to_string(), "--sessions", &clients.to_string()]);
+    load.args(["--duration", &time.as_secs().to_string(), "--outstanding", &outstanding.to_string()]);
+    let log = folder().join("load.log");
+    load.stdout(Stdio::piped()).stderr(std::fs::File::create(&log)?);
+    let mut client = load.spawn().context("holdfast load cannot be run")?;
+    let sample = || {
+        Ok(Sample { messages: server.metric(SENDS)?, server: cpu(server.pid())?, client: cpu(client.id())? })
+    };
+    let watched = Cost::watch(time, sample).and_then(|cost| Ok((cost, machine::memory(server.pid())?)));
+    if watched.is_err() {
+        client.kill()?;
     }
-    let look = || anyhow::Ok((now(), server.metric(SENDS)?, cpu(server.pid())?, cpu(client)?));
-    let first = look()?;
-    pause(time.mul_f64(0.7));
-    let last = look()?;
-    let seconds = (last.0 - first.0).as_secs_f64();
-    let (sends, server, client) = (last.1 - first.1, last.2 - first.2, last.3 - first.3);
-    Ok((server * 1e6 / sends.max(1.0), server / seconds, client / seconds))
+    let (printed, see_log) = (outcome(client), || format!("see {}", log.display()));
+    let ((cost, memory), printed) = (watched.with_context(see_log)?, printed.with_context(see_log)?);
+    let rate = after(&printed, "acknowledged sends per second ")?;
+    let line =
+        printed.lines().find(|line| line.starts_with("send to acknowledgement")).context("no latencies")?;
+    let round = Round { rate, p50: after(line, "p50 ")?, p99: after(line, "p99 ")?, cost };
+    Ok(Measured { round, p999: after(line, "p99.9 ")?, max: after(line, "max ")?, memory })
 }
 
 /// What the load run said; its verdict must be ok.

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::machine::{self, memory, now, pause, settled_memory};
 use super::report::{Bound, Report};
 use super::server::{Center, Server};
-use super::{folder, holdfast, parked};
+use super::{folder, parked};
 use crate::cluster::look::Look;
 use crate::providers::{BINARY, Simulator};
 
@@ -47,7 +47,7 @@ pub struct DeadArgs {
 }
 
 fn simulator() -> anyhow::Result<Simulator> {
-    Simulator::start(&holdfast().with_file_name(BINARY), 0, 1)
+    Simulator::start(&crate::step::target().join("release").join(BINARY), 0, 1)
 }
 
 fn extend(center: &Center, tables: &str) -> anyhow::Result<()> {

@@ -7,9 +7,9 @@ use std::time::Duration;
 use crate::bench::machine::now;
 
 /// Bytes of a row.
-pub const ROW: usize = 300;
+const ROW: usize = 300;
 /// Writers that wait for each sync.
-pub const WRITERS: usize = 100;
+const WRITERS: usize = 100;
 /// Bytes of the file; written once before, so that a sync has no new blocks to note.
 const FILE: u64 = 16 << 20;
 

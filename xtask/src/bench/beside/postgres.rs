@@ -1,113 +1,161 @@
-//! PostgreSQL beside Holdfast on the same machine: 100 clients that insert one row each and wait until it is durable. A
-//! cluster of its own, deleted at the end; never touches one that is there.
+//! PostgreSQL as a peer: each message is one prepared, committed insert from `pgbench`.
 
-use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::path::PathBuf;
+use std::process::Command;
 
-use anyhow::{Context as _, ensure};
+use anyhow::Context as _;
 
-use super::fsync::{ROW, WRITERS};
+use super::daemon::{self, Daemon, Home, output, output_while};
+use super::round::{Cost, Round, Sample, Workload, ensure_stored, percentiles};
+use crate::bench::machine::cpu;
+use crate::bench::sends::after;
+use crate::load::node;
 
-/// A running cluster; stopped and deleted when it is dropped.
+/// The signal for an immediate shutdown, which also ends the child processes.
+const STOP: &str = "QUIT";
+/// Commits are durable. Memory and log are large enough that no round evicts a page or starts a checkpoint.
+const SETTINGS: [&str; 7] = [
+    "listen_addresses=127.0.0.1",
+    "unix_socket_directories=",
+    "fsync=on",
+    "synchronous_commit=on",
+    "shared_buffers=512MB",
+    "min_wal_size=1GB",
+    "max_wal_size=4GB",
+];
+/// Connections in addition to one per client: ejabberd's pool, and queries that count rows.
+const SPARE_CONNECTIONS: u32 = 50;
+/// Fills the pool of recycled log segments, which a server that has been running has too. Without it, commits
+/// would wait while new segments are zeroed.
+const RECYCLE_SEGMENTS: &str = "do $$ begin for i in 1..12 loop \
+    perform pg_logical_emit_message(false, 'bench', 'x'::text); perform pg_switch_wal(); end loop; end $$";
+const TABLE: &str =
+    "create table messages (id bigserial primary key, conversation integer not null, body text not null)";
+const INSERT: &str = "insert into messages (conversation, body) values (:client_id, :text);\n";
+/// The share of transactions whose latency `pgbench` logs. Logging all would slow it down.
+const SAMPLING_RATE: &str = "0.1";
+
+/// Whether the server is installed.
+pub fn is_installed() -> bool {
+    binaries().is_some()
+}
+
+/// Runs one round on a new server with additional settings, each `NAME=VALUE`.
+pub fn round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
+    let postgres = Postgres::start(workload.clients, settings)?;
+    let (home, login) = (postgres.daemon.home.path(), &postgres.login);
+    login.query(TABLE)?;
+    std::fs::write(home.join("insert.sql"), INSERT)?;
+    let warm_up = output(&mut postgres.pgbench(workload.warm_up()))?;
+    let mut pgbench = postgres.pgbench(workload);
+    pgbench.args(["--log", "--log-prefix", "latency", "--sampling-rate", SAMPLING_RATE]);
+    let (printed, cost) = output_while(&mut pgbench, |client| {
+        Cost::watch(workload.time, || {
+            let messages = login.count("select last_value from messages_id_seq")? as f64;
+            Ok(Sample { messages, server: postgres.daemon.cpu()?, client: cpu(client)? })
+        })
+    })?;
+    let committed = |printed| after(printed, "actually processed: ").map(|count| count as u64);
+    let rows =
+        login.count(&format!("select count(*) from messages where length(body) = {}", workload.size))?;
+    ensure_stored("rows", rows, committed(&warm_up)? + committed(&printed)?)?;
+    let [p50, p99] = percentiles(postgres.latencies()?)?;
+    Ok(Round { rate: after(&printed, "tps = ")?, p50, p99, cost })
+}
+
+/// A running server, which is stopped and deleted on drop.
 pub struct Postgres {
+    /// Its process.
+    pub daemon: Daemon,
+    /// How clients connect to it.
+    pub login: Login,
+}
+
+/// Access to the database `postgres` on 127.0.0.1, as the user `postgres`.
+pub struct Login {
     binaries: PathBuf,
-    folder: PathBuf,
-    as_root: bool,
+    /// The TCP port.
+    pub port: u16,
+    /// The user's password.
+    pub password: String,
 }
 
 impl Postgres {
-    /// Makes and starts a cluster; `None` when PostgreSQL is not installed.
-    pub fn start(within: &Path) -> anyhow::Result<Option<Self>> {
-        let Some(binaries) = binaries() else { return Ok(None) };
-        let folder = within.join("postgres");
-        if folder.exists() {
-            std::fs::remove_dir_all(&folder)?;
+    /// Creates and starts a server with additional settings, each `NAME=VALUE`.
+    pub fn start(clients: u32, settings: &[String]) -> anyhow::Result<Self> {
+        let binaries = binaries().context("PostgreSQL is not installed (apt package postgresql)")?;
+        let login = Login { binaries, port: node::free()?[0].port(), password: daemon::password()? };
+        let home = Home::create("postgres", STOP)?;
+        std::fs::write(home.path().join("password"), &login.password)?;
+        let mut initdb = home.command(login.binaries.join("initdb"));
+        // SCRAM would spend CPU time on every connection.
+        initdb.args(["--auth", "md5", "--pwfile", "password", "--username", "postgres"]);
+        output(initdb.args(["--locale", "C", "--encoding", "UTF8", "--no-sync", "data"]))
+            .context("cannot create a PostgreSQL data directory")?;
+        let mut server = home.command(login.binaries.join("postgres"));
+        server.args(["-D", "data", "-p", &login.port.to_string()]);
+        server.args(["-N", &(clients + SPARE_CONNECTIONS).to_string()]);
+        for setting in SETTINGS.into_iter().chain(settings.iter().map(String::as_str)) {
+            server.args(["-c", setting]);
         }
-        std::fs::create_dir_all(&folder)?;
-        let as_root = text(Command::new("id").arg("-u"))?.trim() == "0";
-        let postgres = Self { binaries, folder, as_root };
-        if as_root {
-            text(Command::new("chown").arg("postgres").arg(&postgres.folder))?;
-        }
-        let (data, log) = (postgres.folder.join("data"), postgres.folder.join("log"));
-        text(postgres.run("initdb").args(["-A", "trust", "-U", "postgres", "-D"]).arg(&data))?;
-        let options = format!(
-            "-c listen_addresses= -c unix_socket_directories={} -c max_connections=200 -c synchronous_commit=on -c fsync=on",
-            postgres.folder.display()
-        );
-        text(
-            postgres
-                .run("pg_ctl")
-                .args(["-w", "-o", &options, "-D"])
-                .arg(&data)
-                .arg("-l")
-                .arg(&log)
-                .arg("start"),
-        )?;
-        let table = "create table rows (id bigserial primary key, body text not null)";
-        text(postgres.run("psql").args(["-h"]).arg(&postgres.folder).args(["-U", "postgres", "-qc", table]))?;
-        let script = format!("insert into rows (body) values (repeat('x', {ROW}));\n");
-        std::fs::write(postgres.folder.join("insert.sql"), script)?;
-        Ok(Some(postgres))
+        let daemon = Daemon::start(home, server, || login.query("select 1").is_ok())?;
+        login.query(RECYCLE_SEGMENTS)?;
+        login.query("checkpoint")?;
+        crate::bench::machine::flush_disk()?;
+        Ok(Self { daemon, login })
     }
 
-    /// Durable single inserts per second, and their average latency in milliseconds.
-    pub fn rate(&self, time: Duration) -> anyhow::Result<(f64, f64)> {
-        let mut bench = self.run("pgbench");
-        bench.args(["-n", "-M", "prepared", "-c", &WRITERS.to_string(), "-j", "2", "-U", "postgres", "-h"]);
-        bench.arg(&self.folder).args(["-T", &time.as_secs().max(1).to_string(), "-f"]);
-        let said = text(bench.arg(self.folder.join("insert.sql")).arg("postgres"))?;
-        let after = |name: &str| {
-            said.lines().find_map(|line| line.strip_prefix(name)?.split_whitespace().next()?.parse().ok())
-        };
-        Ok((
-            after("tps = ").context("pgbench reported no rate")?,
-            after("latency average = ").unwrap_or_default(),
-        ))
+    fn pgbench(&self, workload: Workload) -> Command {
+        let mut pgbench = self.login.client("pgbench");
+        pgbench.current_dir(self.daemon.home.path());
+        pgbench.args(["--no-vacuum", "--protocol", "prepared", "--file", "insert.sql", "--jobs", "2"]);
+        pgbench.args(["--client", &workload.clients.to_string()]);
+        pgbench.args(["--time", &workload.time.as_secs().to_string()]);
+        pgbench.args(["--define", &format!("text={}", workload.text())]);
+        pgbench
     }
 
-    /// A program of PostgreSQL, which does not run as root.
-    fn run(&self, program: &str) -> Command {
-        let program = self.binaries.join(program);
-        let mut command = if self.as_root {
-            let mut command = Command::new("runuser");
-            command.args(["-u", "postgres", "--"]).arg(program);
-            command
-        } else {
-            Command::new(program)
-        };
-        command.current_dir("/");
+    /// The logged latencies in microseconds: the third column of one file per `pgbench` thread.
+    fn latencies(&self) -> anyhow::Result<Vec<u64>> {
+        let mut micros = Vec::new();
+        for entry in std::fs::read_dir(self.daemon.home.path())? {
+            let entry = entry?;
+            if !entry.file_name().to_string_lossy().starts_with("latency.") {
+                continue;
+            }
+            for line in std::fs::read_to_string(entry.path())?.lines() {
+                let latency = line.split(' ').nth(2).and_then(|field| field.parse::<u64>().ok());
+                micros.push(latency.with_context(|| format!("no latency in the pgbench log line {line:?}"))?);
+            }
+        }
+        Ok(micros)
+    }
+}
+
+impl Login {
+    /// Runs SQL and returns the rows without decoration.
+    pub fn query(&self, sql: &str) -> anyhow::Result<String> {
+        output(self.client("psql").args(["--no-psqlrc", "--quiet", "--no-align", "--tuples-only", "-c", sql]))
+    }
+
+    /// Runs a query that returns one number.
+    pub fn count(&self, sql: &str) -> anyhow::Result<u64> {
+        self.query(sql)?.trim().parse().with_context(|| format!("{sql:?} did not return a number"))
+    }
+
+    fn client(&self, program: &str) -> Command {
+        let mut command = Command::new(self.binaries.join(program));
+        // Inherited variables such as PGSERVICE or PGHOSTADDR could point it at another server.
+        command.env_clear().env("PGHOST", "127.0.0.1").env("PGPORT", self.port.to_string());
+        command.env("PGUSER", "postgres").env("PGPASSWORD", &self.password);
         command
     }
 }
 
-impl Drop for Postgres {
-    fn drop(&mut self) {
-        // What is left is a folder in the build folder.
-        let _ = text(
-            self.run("pg_ctl").args(["-m", "immediate", "-D"]).arg(self.folder.join("data")).arg("stop"),
-        );
-        let _ = std::fs::remove_dir_all(&self.folder);
-    }
-}
-
-/// The newest version that is installed.
+/// The programs of the newest installed server. A client package alone also creates such a directory.
 fn binaries() -> Option<PathBuf> {
     let versions = std::fs::read_dir("/usr/lib/postgresql").ok()?;
-    let newest = versions.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse::<u32>().ok()).max()?;
-    Some(PathBuf::from(format!("/usr/lib/postgresql/{newest}/bin")))
-}
-
-fn text(command: &mut Command) -> anyhow::Result<String> {
-    // A server that goes on holds its pipes open: only what ends by itself is listened to.
-    let starts = format!("{command:?}").contains("\"start\"");
-    if starts {
-        let status = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).status()?;
-        ensure!(status.success(), "{command:?} failed ({status})");
-        return Ok(String::new());
-    }
-    let output = command.stdin(Stdio::null()).output().with_context(|| format!("cannot run {command:?}"))?;
-    ensure!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
-    Ok(String::from_utf8(output.stdout)?)
+    let versions = versions.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse::<u32>().ok());
+    let directory = |version: u32| PathBuf::from(format!("/usr/lib/postgresql/{version}/bin"));
+    versions.filter(|version| directory(*version).join("postgres").is_file()).max().map(directory)
 }

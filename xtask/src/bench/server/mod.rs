@@ -91,12 +91,22 @@ impl Server {
     pub fn start_with(
         data: &Path,
         center: &Center,
+        options: (bool, &[(&str, &str)]),
+    ) -> anyhow::Result<Self> {
+        Self::start_binary((&holdfast(), data), center, options)
+    }
+
+    /// The same with a given binary.
+    pub fn start_binary(
+        (binary, data): (&Path, &Path),
+        center: &Center,
         (fresh, settings): (bool, &[(&str, &str)]),
     ) -> anyhow::Result<Self> {
         if fresh && data.exists() {
             std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
         }
-        Self::launch(data, &["--center".as_ref(), center.file.as_os_str()], settings, PATIENCE, || {})
+        let arguments = ["--center".as_ref(), center.file.as_os_str()];
+        Self::launch_binary((binary, data), &arguments, settings, PATIENCE, || {})
     }
 
     /// Starts a node with further arguments, and calls `waiting` repeatedly until it is ready.

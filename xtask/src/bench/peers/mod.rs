@@ -1,0 +1,214 @@
+//! `bench peers`: the same closed-loop workload on Holdfast, PostgreSQL, Redis and ejabberd, in interleaved
+//! rounds. Each round starts one system on an empty directory and stops it, so that no system's background
+//! work runs during the round of another.
+
+mod chart;
+mod summary;
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use clap::{ValueEnum, value_parser};
+use serde_json::Value;
+
+use super::beside::round::{Round, Workload};
+use super::beside::{ejabberd, postgres, redis};
+use super::report::Report;
+use super::server::{Center, Server, http};
+use super::{existing_file, folder, holdfast, machine, sends};
+use summary::Series;
+
+/// Holdfast and other systems under the same workload.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Needs Debian's packages, but none of their services:
+  apt-get install --no-install-recommends postgresql redis-server ejabberd erlang-p1-pgsql
+
+Also writes a table and a chart to target/bench/peers.md and peers.svg.
+
+Examples:
+  cargo xtask bench peers
+  cargo xtask bench peers --only holdfast,postgres --postgres-setting commit_delay=200
+  cargo xtask bench peers --only holdfast --binary new/holdfast --baseline old/holdfast")]
+pub struct Args {
+    /// Rounds of every system; the figures are medians
+    #[arg(long, default_value_t = 5, value_parser = value_parser!(u32).range(1..=100))]
+    rounds: u32,
+    /// Seconds of sending per round
+    #[arg(long, default_value_t = 10, value_parser = value_parser!(u64).range(2..=600))]
+    seconds: u64,
+    /// Concurrent senders, each with one message in flight
+    #[arg(long, default_value_t = 100, value_parser = value_parser!(u32).range(1..=400))]
+    clients: u32,
+    /// Message size in bytes
+    #[arg(long, default_value_t = 100, value_parser = value_parser!(u32).range(16..=4_000))]
+    size: u32,
+    /// Systems to run
+    #[arg(
+        long,
+        value_name = "SYSTEMS",
+        value_delimiter = ',',
+        default_value = "holdfast,postgres,redis,ejabberd"
+    )]
+    only: Vec<System>,
+    /// Also run this Holdfast binary, with the same load client. The CPU target assumes release 0.2.0
+    #[arg(long, value_name = "FILE", value_parser = existing_file)]
+    baseline: Option<PathBuf>,
+    /// An additional PostgreSQL setting, which also applies to ejabberd's database; repeatable
+    #[arg(long = "postgres-setting", value_name = "NAME=VALUE")]
+    postgres_settings: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
+enum System {
+    Holdfast,
+    #[value(skip)]
+    Baseline,
+    Postgres,
+    Redis,
+    Ejabberd,
+}
+
+impl System {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Holdfast => "Holdfast",
+            Self::Baseline => "Holdfast baseline",
+            Self::Postgres => "PostgreSQL",
+            Self::Redis => "Redis streams",
+            Self::Ejabberd => "ejabberd",
+        }
+    }
+
+    /// What the system does for one message.
+    const fn work(self) -> &'static str {
+        match self {
+            Self::Holdfast | Self::Baseline => {
+                "deduplicates, masks and syncs the message, then acknowledges and delivers it to both parties"
+            }
+            Self::Postgres => {
+                "inserts one row with one index and syncs the commit; no delivery or deduplication"
+            }
+            Self::Redis => "appends to a stream in memory and syncs its log; no delivery or deduplication",
+            Self::Ejabberd => {
+                "commits the sender's archive row and acknowledges; then commits the recipient's and \
+                 delivers; no deduplication"
+            }
+        }
+    }
+
+    /// The apt packages that the system needs and that are not installed.
+    fn missing_packages(self) -> Vec<&'static str> {
+        let unless = |is_installed: bool, packages| (!is_installed).then_some(packages);
+        let database = unless(postgres::is_installed(), "postgresql");
+        match self {
+            Self::Holdfast | Self::Baseline => Vec::new(),
+            Self::Postgres => database.into_iter().collect(),
+            Self::Redis => unless(redis::is_installed(), "redis-server").into_iter().collect(),
+            Self::Ejabberd => database
+                .into_iter()
+                .chain(unless(ejabberd::is_installed(), "ejabberd erlang-p1-pgsql"))
+                .collect(),
+        }
+    }
+}
+
+impl Args {
+    fn systems(&self) -> Vec<System> {
+        let mut systems = self.only.clone();
+        systems.extend(self.baseline.is_some().then_some(System::Baseline));
+        systems.sort_unstable();
+        systems.dedup();
+        systems
+    }
+
+    /// Fails if a selected system is not installed.
+    pub fn check_packages(&self) -> anyhow::Result<()> {
+        let mut missing: Vec<_> = self.systems().into_iter().flat_map(System::missing_packages).collect();
+        missing.sort_unstable();
+        missing.dedup();
+        ensure!(
+            missing.is_empty(),
+            "a peer is not installed: run `apt-get install --no-install-recommends {}`, or select other \
+             systems with --only",
+            missing.join(" ")
+        );
+        Ok(())
+    }
+}
+
+/// Measures.
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    let mut report = Report::new("peers");
+    machine::note_load(&mut report)?;
+    let workload =
+        Workload { clients: args.clients, size: args.size, time: Duration::from_secs(args.seconds) };
+    let conditions = format!(
+        "{} clients, {}-byte messages, median and range of {} rounds of {} s",
+        args.clients, args.size, args.rounds, args.seconds
+    );
+    report.note(&conditions);
+    for setting in &args.postgres_settings {
+        report.note(format!("PostgreSQL runs with {setting}"));
+    }
+    let mut all: Vec<_> =
+        args.systems().into_iter().map(|system| Series { system, rounds: Vec::new() }).collect();
+    for series in &all {
+        report.note(format!("{} {}", series.system.name(), series.system.work()));
+    }
+    for number in 1..=args.rounds {
+        for series in &mut all {
+            let name = series.system.name();
+            let round = measure(series.system, args, workload).with_context(|| format!("{name} failed"))?;
+            let Round { rate, p50, p99, cost } = round;
+            report.note(format!(
+                "round {number}, {name}: {rate:.0}/s, p50 {p50:.2} p99 {p99:.2} ms, CPU per message: server \
+                 {:.1} us, client {:.1} us",
+                cost.server, cost.client
+            ));
+            series.rounds.push(round);
+        }
+        // No system always runs first.
+        all.rotate_left(1);
+    }
+    all.sort_unstable_by_key(|series| series.system);
+    summary::add_figures(&mut report, &all);
+    let table = summary::table(&all);
+    print!("\n{table}");
+    for (name, content) in [("peers.md", table), ("peers.svg", chart::render(&conditions, &all))] {
+        let path = folder().join(name);
+        std::fs::write(&path, content).with_context(|| format!("cannot write {}", path.display()))?;
+    }
+    Ok(report)
+}
+
+fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Round> {
+    match system {
+        System::Holdfast => node(system, &holdfast(), workload),
+        System::Baseline => {
+            node(system, args.baseline.as_deref().context("--baseline is missing")?, workload)
+        }
+        System::Postgres => postgres::round(workload, &args.postgres_settings),
+        System::Redis => redis::round(workload),
+        System::Ejabberd => ejabberd::round(workload, &args.postgres_settings),
+    }
+}
+
+/// One round on a new installation. The configuration uses only keys of the first release.
+fn node(system: System, binary: &Path, workload: Workload) -> anyhow::Result<Round> {
+    let center = sends::center("peers", workload.clients)?;
+    let server = Server::start_binary((binary, &folder().join("peers-node")), &center, (true, &[]))?;
+    if system == System::Holdfast {
+        ensure_level_3(&server, &center)?;
+    }
+    machine::flush_disk()?;
+    Ok(sends::measure(&server, workload, 1)?.round)
+}
+
+/// Below level 3, the change feed, statistics and indexing would be off.
+fn ensure_level_3(server: &Server, center: &Center) -> anyhow::Result<()> {
+    let choices: Value =
+        serde_json::from_str(&http::get(server.staff, "/v1/choices", Some(&center.key))?.body)?;
+    ensure!(choices["contacts"] == true, "the node is below level 3; pass an older release as --baseline");
+    Ok(())
+}
