@@ -145,6 +145,13 @@ impl Period {
         Self::parse(zone, &date, &date)
     }
 
+    /// A quarter hour and some before it, in UTC. The length is cut to [`PERIOD_DAYS_MAX`].
+    #[must_use]
+    pub fn recent(last: Quarter, earlier: u32) -> Self {
+        let start = last.0.saturating_sub(earlier.min(PERIOD_DAYS_MAX * Quarter::PER_DAY - 1));
+        Self { zone: Zone(TimeZone::UTC), start: Quarter(start), end: last.next() }
+    }
+
     /// The zone of its local days.
     #[must_use]
     pub const fn zone(&self) -> &Zone {

@@ -5,8 +5,12 @@ use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
 use super::support::http::ask;
-use super::support::node::Plan;
+use super::support::node::{Plan, center};
+use super::support::wait::{until, until_within};
 use super::support::{Agent, Customer, Node};
+
+/// Longer than the interval at which the service level is updated.
+const PATIENCE: std::time::Duration = std::time::Duration::from_secs(120);
 
 /// The value of one line, by its name with labels.
 fn value(text: &str, name: &str) -> f64 {
@@ -59,6 +63,35 @@ async fn sends_waits_and_offers_are_counted() {
     one("holdfast_queue_wait_seconds_count{outcome=\"answered\",queue=\"support\"}");
     one("holdfast_queue_wait_seconds_count{outcome=\"abandoned\",queue=\"support\"}");
     assert!((value(&text, "holdfast_shards_owned") - 256.0).abs() < f64::EPSILON, "{text}");
+}
+
+#[tokio::test]
+async fn the_service_level_uses_the_waits_and_target_of_each_queue() {
+    let queue = "[queue.gold]\ntitle = 'Gold'\nunit = 'demo'\nservice_level_target = 95\n\
+                 short_abandon = '0s'\n[service.gold]\nunit = 'demo'\nqueue = 'gold'\n";
+    let node = Plan::new().center(&(center() + queue)).start().await;
+    let scrape = async || ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let impatient = Customer::create(&node, "gold").await;
+    let is_waiting = async || value(&scrape().await, "holdfast_queue_waiting{queue=\"gold\"}") > 0.0;
+    until("the wait", || async { is_waiting().await.then_some(()) }).await;
+    impatient.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, &Customer::create(&node, "support").await.session).await;
+
+    for (name, expected) in [
+        ("waits{queue=\"gold\",result=\"missed\"}", 1),
+        ("waits{queue=\"gold\",result=\"in_time\"}", 0),
+        ("waits{queue=\"support\",result=\"in_time\"}", 1),
+        ("waits{queue=\"support\",result=\"missed\"}", 0),
+        ("target_percent{queue=\"gold\"}", 95),
+        ("target_percent{queue=\"support\"}", 80),
+    ] {
+        let line = format!("holdfast_service_level_{name} {expected}\n");
+        until_within(PATIENCE, &line, || async { scrape().await.contains(&line).then_some(()) }).await;
+    }
+    let text = scrape().await;
+    assert!(value(&text, "holdfast_search_free_bytes") > 0.0, "{text}");
 }
 
 #[tokio::test]

@@ -1,7 +1,12 @@
 //! The metrics of messaging channels and deliveries. Labels are configured names, never addresses.
 
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use parking_lot::Mutex;
 use prometheus::{IntCounterVec, IntGaugeVec, Registry};
 
+use super::backlog::{Backlog, BacklogEntry};
 use super::held::{counters, gauges};
 use super::table;
 
@@ -16,10 +21,12 @@ pub struct Messaging {
     pub billable: IntCounterVec,
     /// Delivery attempts, by kind, name and outcome.
     pub deliveries: IntCounterVec,
-    /// Targets with undelivered events, by kind and name.
-    pub pending: IntGaugeVec,
     /// Destinations that need attention, by kind, name and reason.
     pub failing: IntGaugeVec,
+    pending: IntGaugeVec,
+    oldest: IntGaugeVec,
+    /// By kind and name.
+    backlogs: Mutex<BTreeMap<(&'static str, String), Arc<Backlog>>>,
 }
 
 impl Messaging {
@@ -31,6 +38,19 @@ impl Messaging {
             deliveries: counters(registry, table::DELIVERIES),
             pending: gauges(registry, table::DELIVERIES_PENDING),
             failing: gauges(registry, table::DELIVERY_FAILING),
+            oldest: gauges(registry, table::DELIVERY_OLDEST),
+            backlogs: Mutex::default(),
         }
+    }
+
+    /// Adds a conversation to a destination's backlog. `since` is the Unix time at which its delivery was due.
+    #[must_use]
+    pub fn enter_backlog(&self, kind: &'static str, name: &str, since: i64) -> BacklogEntry {
+        let create = || {
+            let gauge = |gauges: &IntGaugeVec| gauges.with_label_values(&[kind, name]);
+            Arc::new(Backlog::new(gauge(&self.pending), gauge(&self.oldest)))
+        };
+        let backlog = self.backlogs.lock().entry((kind, name.to_owned())).or_insert_with(create).clone();
+        backlog.enter(since)
     }
 }

@@ -1,6 +1,7 @@
 //! Every metric of Holdfast: declared in [`table`], held here, scraped by the ops listener. Children are looked up once
 //! and kept, so that a hot path pays two nanoseconds. Never holds chat text, userdata, a name of a person or a token.
 
+mod backlog;
 mod cassandra;
 mod cluster;
 mod contacts;
@@ -20,6 +21,7 @@ use std::sync::LazyLock;
 use parking_lot::Mutex;
 use prometheus::{Encoder, Registry, TextEncoder};
 
+pub use backlog::BacklogEntry;
 pub use cassandra::Cassandra;
 pub use cluster::Cluster;
 pub use contacts::Contacts;

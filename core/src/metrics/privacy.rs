@@ -9,6 +9,8 @@ use super::table;
 #[derive(Debug)]
 pub struct Privacy {
     pub erasures_open: IntGauge,
+    pub erasures_failing: IntGauge,
+    pub erasures_held: IntGauge,
     pub erased: IntCounterVec,
     pub retention_paused: IntGauge,
     pub audit_dropped: IntCounter,
@@ -28,6 +30,8 @@ impl Privacy {
         }
         Self {
             erasures_open: gauge(registry, table::ERASURES_OPEN),
+            erasures_failing: gauge(registry, table::ERASURES_FAILING),
+            erasures_held: gauge(registry, table::ERASURES_HELD),
             erased,
             retention_paused: gauge(registry, table::RETENTION_PAUSED),
             audit_dropped: counter(registry, table::AUDIT_DROPPED),

@@ -174,6 +174,8 @@ metrics! {
          possibly_duplicated, retrying, unknown, failed, skipped.";
     DELIVERIES_PENDING = Gauge "holdfast_deliveries_pending" ["kind", "name"] "targets"
         "Conversations on this node with events that are not yet delivered to this destination.";
+    DELIVERY_OLDEST = Gauge "holdfast_delivery_oldest_timestamp_seconds" ["kind", "name"] "unix time"
+        "Since when the oldest pending delivery on this node has been due. 0 if none is pending.";
     DELIVERY_FAILING = Gauge "holdfast_delivery_failing" ["kind", "name", "reason"] "0 or 1"
         "1 while a destination needs attention, by reason: circuit_open, credentials_rejected, \
          credentials_expiring, disconnected (an SMPP bind).";
@@ -181,12 +183,26 @@ metrics! {
         "How far reports lag behind the change feed. 0 on nodes that do not run the maintenance task.";
     STATISTICS_REPAIRS = Counter "holdfast_statistics_repairs_total" [] "rows"
         "Statistics rows that the nightly check found wrong and rewrote.";
+    SERVICE_LEVEL_WAITS = Gauge "holdfast_service_level_waits" ["queue", "result"] "waits"
+        "Waits in the current quarter hour and the hour before it, as reports count them: in_time, missed. \
+         Only on the node that runs the maintenance task.";
+    SERVICE_LEVEL_TARGET = Gauge "holdfast_service_level_target_percent" ["queue"] "percent"
+        "The queue's `service_level_target`. Only on the node that runs the maintenance task.";
     SEARCH_BEHIND = Gauge "holdfast_search_behind_seconds" [] "seconds"
         "How far this node's search index lags behind the change feed. 0 on nodes without an index.";
+    SEARCH_REBUILDING = Gauge "holdfast_search_rebuilding" [] "0 or 1"
+        "1 while this node's search index is being built and lacks older conversations.";
+    SEARCH_FREE = Gauge "holdfast_search_free_bytes" [] "bytes"
+        "Disk space that the search index may still use before indexing pauses. 0 on nodes without an index.";
     EXPORT_AGE = Gauge "holdfast_export_age_seconds" [] "seconds"
         "Time since the nightly export was last up to date. 0 on nodes that do not run it.";
     ERASURES_OPEN = Gauge "holdfast_erasures_open" [] "requests"
         "Erasure requests that are still running. 0 on nodes that do not run the maintenance task.";
+    ERASURES_FAILING = Gauge "holdfast_erasures_failing" [] "requests"
+        "Running erasure requests whose last attempt failed. 0 on nodes that do not run the maintenance task.";
+    ERASURES_HELD = Gauge "holdfast_erasures_held" [] "requests"
+        "Partial erasure requests, which wait for the release of a legal hold. 0 on nodes that do not run \
+         the maintenance task.";
     ERASED = Counter "holdfast_erased_total" ["kind", "why"] "objects"
         "Erased data, by kind (conversation, contact, agent_day) and reason (request, retention).";
     RETENTION_PAUSED = Gauge "holdfast_retention_paused" [] "0 or 1"

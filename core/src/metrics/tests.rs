@@ -20,7 +20,8 @@ fn every_declared_metric_is_scraped() {
     messaging().requests.with_label_values(&["wa", "ok"]).inc();
     messaging().billable.with_label_values(&["wa"]).inc();
     messaging().deliveries.with_label_values(&["channel", "wa", "sent"]).inc();
-    messaging().pending.with_label_values(&["channel", "wa"]).set(1);
+    drop(messaging().enter_backlog("channel", "wa", 1));
+    reports().set_service_level("support", (8, 2), 80);
     messaging().failing.with_label_values(&["channel", "wa", "circuit_open"]).set(1);
     listeners().open.with_label_values(&["public"]).set(1);
     listeners().accepted.with_label_values(&["public"]).inc();
@@ -53,6 +54,24 @@ fn every_declared_metric_is_scraped() {
     let waited = "holdfast_queue_wait_seconds_bucket{outcome=\"answered\",queue=\"support\",le=\"30\"} 1";
     assert!(text.contains(waited), "people wait longer than machines: {text}");
     assert!(text.contains("process_resident_memory_bytes"), "{text}");
+}
+
+#[test]
+fn a_backlog_reports_its_size_and_its_oldest_entry() {
+    let scraped = || {
+        let text = String::from_utf8(scrape()).expect("text");
+        let values = text.lines().filter_map(|line| line.split_once("name=\"backlog\"} "));
+        values.map(|(_, value)| value).collect::<Vec<_>>().join(" ")
+    };
+    let [mut first, second, third] =
+        [10, 10, 30].map(|since| messaging().enter_backlog("webhook", "backlog", since));
+    assert_eq!(scraped(), "3 10");
+    drop(second);
+    assert_eq!(scraped(), "2 10");
+    first.set_since(40);
+    assert_eq!(scraped(), "2 30");
+    drop((first, third));
+    assert_eq!(scraped(), "0 0");
 }
 
 #[test]

@@ -122,6 +122,8 @@ impl Context {
     }
 
     async fn close(&self) {
+        metrics::reports().search_rebuilding.set(0);
+        metrics::reports().search_free.set(0);
         let published = self.shared.published.lock().take();
         let closed = self.applier.with_slot(move |slot| {
             drop((published, slot.take()));
@@ -261,7 +263,9 @@ impl<'a> Task<'a> {
             let space = rustix::fs::statvfs(&directory).map_err(std::io::Error::from)?;
             Ok(space.f_bavail.saturating_mul(space.f_frsize))
         });
-        if free.await? < self.context.options.reserve.saturating_mul(2) {
+        let usable = free.await?.checked_sub(self.context.options.reserve.saturating_mul(2));
+        metrics::reports().search_free.set(i64::try_from(usable.unwrap_or(0)).unwrap_or(i64::MAX));
+        if usable.is_none() {
             return Err(Failure::Paused("free disk space is below twice store.reserve".to_owned()));
         }
         if self.progress.cursor.is_expired(now) {
@@ -410,11 +414,11 @@ impl<'a> Task<'a> {
     fn publish(&self) {
         let now = self.context.runtime.now();
         let complete_from = |walk: &ListWalk| walk.reached().map(|reached| reached.plus(1).min(now).0);
-        *self.context.shared.published.lock() = Some(Published {
-            index: self.index.clone(),
-            conversations_from: complete_from(&self.progress.conversations),
-            items_from: complete_from(&self.progress.items),
-        });
+        let (conversations_from, items_from) =
+            (complete_from(&self.progress.conversations), complete_from(&self.progress.items));
+        metrics::reports().search_rebuilding.set(conversations_from.or(items_from).is_some().into());
+        *self.context.shared.published.lock() =
+            Some(Published { index: self.index.clone(), conversations_from, items_from });
         self.context.as_of.store(self.as_of.0, Ordering::Relaxed);
     }
 }

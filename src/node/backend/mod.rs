@@ -39,7 +39,7 @@ use crate::store::rows::{Pending, Rows};
 use anyhow::Context as _;
 use holdfast_audit::AuditLog;
 use holdfast_indexer::Indexer;
-use holdfast_statistics::maintenance::MaintenanceTask;
+use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 
 /// Builds a node on the store of its settings.
 struct Inside {
@@ -109,6 +109,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let statistics = MaintenanceTask::new(router.journals());
     privacy::start(&*router, statistics.finalizer(), audit_log.clone());
     router.maintain(Arc::new(statistics));
+    router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());

@@ -101,6 +101,12 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
     assert_eq!(open.send("m2", "still there?").await.code(), "session_erased");
     assert_eq!(admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.code(), "no_contact");
     assert_eq!(matches(&node, "quokka").await, 1);
+    until("the metrics of a held request", || async {
+        let page = node.admin("GET", "/metrics").send().await.text;
+        let has = |line| page.contains(&format!("holdfast_erasures_{line}\n"));
+        ["open 0", "failing 0", "held 1"].into_iter().all(has).then_some(())
+    })
+    .await;
 
     // The open conversation was erased before the change feed could report its end.
     wait_for_total(&key(&node), "", "closed", 4).await;

@@ -177,6 +177,30 @@ async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_i
 }
 
 #[tokio::test]
+async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
+    let (consumer, url) = Consumer::start().await;
+    *consumer.status.lock() = StatusCode::SERVICE_UNAVAILABLE;
+    let crm = webhook(&url, "crm", "events = ['message']");
+    let node = Plan::new().center(&[center(), SERVICE.into(), crm].concat()).start().await;
+    let backlog = async || {
+        let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        ["holdfast_deliveries_pending", "holdfast_delivery_oldest_timestamp_seconds"].map(|name| {
+            let series = format!("{name}{{kind=\"webhook\",name=\"crm\"}} ");
+            page.lines().find_map(|line| line.strip_prefix(&series)?.parse::<i64>().ok())
+        })
+    };
+    chat(&node).await;
+    let (_, body) = consumer.received("/crm", 3).await.remove(0);
+    let written = serde_json::from_str::<Value>(&body).unwrap()["timestamp"].take();
+    let written = written.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second();
+    let [pending, oldest] = backlog().await.map(Option::unwrap);
+    assert!(pending == 1 && oldest.abs_diff(written) <= 1, "{pending} since {oldest}, written at {written}");
+
+    *consumer.status.lock() = StatusCode::OK;
+    until("an empty backlog", || async { (backlog().await == [Some(0); 2]).then_some(()) }).await;
+}
+
+#[tokio::test]
 async fn replay_requires_level_3() {
     let node = Plan::new().at_level_2().start().await;
     let body = json!({"session": Customer::create(&node, "support").await.session});

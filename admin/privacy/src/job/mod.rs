@@ -99,6 +99,8 @@ struct Job {
 impl Drop for Job {
     fn drop(&mut self) {
         metrics::privacy().erasures_open.set(0);
+        metrics::privacy().erasures_failing.set(0);
+        metrics::privacy().erasures_held.set(0);
         metrics::privacy().retention_paused.set(0);
     }
 }

@@ -65,8 +65,10 @@ impl Queue {
             let same = known.remove(&entry.id).filter(|seen| seen.entry == *entry);
             self.seen.insert(entry.id, same.unwrap_or(Seen { entry: *entry, since: now, retry: None }));
         }
-        let running = self.seen.values().filter(|seen| seen.is_running()).count();
-        metrics::privacy().erasures_open.set(running as i64);
+        let count = |counts: fn(&Seen) -> bool| self.seen.values().filter(|seen| counts(seen)).count() as i64;
+        metrics::privacy().erasures_open.set(count(Seen::is_running));
+        metrics::privacy().erasures_failing.set(count(|seen| seen.retry.is_some()));
+        metrics::privacy().erasures_held.set(count(|seen| !seen.is_running()));
         let mut due: Vec<&Seen> =
             self.seen.values().filter(|seen| seen.is_due(state.releases, now)).collect();
         due.sort_by_key(|seen| seen.retry.map_or(seen.since, |retry| retry.at));

@@ -10,6 +10,7 @@
 //! | `rebuild` | Requests from any node to the task |
 //! | `finalize` | Requests for the final rows of journals that are about to be erased |
 //! | `check` | Compares stored rows with their sources, on any node |
+//! | `service_level` | A separate job that publishes recent figures as metrics |
 
 mod check;
 mod derive;
@@ -17,11 +18,13 @@ mod finalize;
 mod names;
 mod pass;
 mod rebuild;
+mod service_level;
 mod task;
 pub(crate) mod walk;
 
 pub use check::{Check, CheckError, CheckPage, Difference};
 pub use finalize::Finalizer;
 pub use rebuild::{Backlog, Rebuild, RebuildError, backlog, request_rebuild};
+pub use service_level::ServiceLevelMetrics;
 pub use task::MaintenanceTask;
 pub use walk::{Days, WalkProgress};

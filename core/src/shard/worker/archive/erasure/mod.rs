@@ -45,6 +45,9 @@ impl Worker {
             Ok(is_quarantined) => is_quarantined,
             Err(error) => return drop(reply.send(Err(error))),
         };
+        if let (JournalId::Session(session), true) = (&id, is_quarantined) {
+            self.pending_gauges.forget(*session);
+        }
         self.erasing.insert(id.clone());
         let erasure = Erasure { shared: self.shared.clone(), writes: self.writes.clone(), request };
         self.wait(async move {

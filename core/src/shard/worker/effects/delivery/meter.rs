@@ -2,39 +2,67 @@
 
 use std::collections::BTreeMap;
 
+use super::Situation;
+use super::run::{Deliveries, Run};
 use crate::center::Center;
-use crate::metrics::{self, IntGauge};
+use crate::metrics::{self, BacklogEntry};
 use crate::session::event::{DeliveryOutcome, DeliveryRecorded, TargetId, TargetKind};
 use crate::session::{Session, TargetState};
-use crate::types::SessionId;
+use crate::shard::worker::Worker;
+use crate::shard::worker::journal::OpenJournal;
+use crate::types::{SessionId, Time};
 
-/// Counts a shard's targets that have something to send, also while their sessions are dormant.
+/// Counts a shard's targets that have something to send, also while their sessions are dormant. Each has the
+/// worker's time since which it is due.
 #[derive(Default)]
-pub(crate) struct PendingGauges(BTreeMap<(SessionId, TargetId), Counted>);
+pub(crate) struct PendingGauges(BTreeMap<(SessionId, TargetId), (Time, BacklogEntry)>);
 
-struct Counted(IntGauge);
+impl PendingGauges {
+    /// Removes a session's entries.
+    pub(crate) fn forget(&mut self, session: SessionId) {
+        self.retain(session, |_| false);
+    }
 
-impl Drop for Counted {
-    fn drop(&mut self) {
-        self.0.dec();
+    fn retain(&mut self, session: SessionId, keep: impl Fn(TargetId) -> bool) {
+        let counted =
+            self.0.range((session, TargetId(0))..=(session, TargetId(u32::MAX))).map(|(key, _)| *key);
+        for key in counted.filter(|(_, target)| !keep(*target)).collect::<Vec<_>>() {
+            self.0.remove(&key);
+        }
+    }
+
+    /// Adds or updates the target's entry if it has something to send, and returns since when.
+    fn update(&mut self, at: &Situation<'_>, run: &Run, clock_offset: i64) -> Option<Time> {
+        let (key, target) = ((at.session.id(), run.target), &at.state.target);
+        let (state, not_before) =
+            at.session.pending_deliveries().find(|(state, _)| state.id == run.target)?;
+        // The run is new after dormancy, but the entry is not.
+        let known = run.due_since.or_else(|| self.0.get(&key).map(|(since, _)| *since)).unwrap_or(at.now);
+        let since = match target.kind {
+            TargetKind::Channel => at.worker_time(at.session.next_send()?.since),
+            // Accepted events stay pending in the journal until they are recorded.
+            TargetKind::Webhook => (run.webhook.cursor < state.pending_seq).then_some(known)?,
+            TargetKind::Push | TargetKind::Email => known.max(at.worker_time(not_before)),
+        };
+        let seconds = (since.moved(clock_offset).0 / 1_000).cast_signed();
+        let enter =
+            || (since, metrics::messaging().enter_backlog(target.kind.label(), &target.name, seconds));
+        let (stored, entry) = self.0.entry(key).or_insert_with(enter);
+        *stored = since;
+        entry.set_since(seconds);
+        Some(since)
     }
 }
 
-impl PendingGauges {
-    pub(super) fn update(&mut self, session: &Session) {
-        let id = session.id();
-        let is_pending = |target: TargetId| session.pending_deliveries().any(|(state, _)| state.id == target);
-        let counted = self.0.range((id, TargetId(0))..=(id, TargetId(u32::MAX))).map(|(key, _)| *key);
-        for key in counted.filter(|(_, target)| !is_pending(*target)).collect::<Vec<_>>() {
-            self.0.remove(&key);
+impl Worker {
+    /// Updates the backlog metrics with a session's targets.
+    pub(super) fn update_backlog(&mut self, journal: &OpenJournal, deliveries: &mut Deliveries) {
+        let Some(session) = journal.session().map(Session::id) else { return };
+        for run in deliveries.runs() {
+            let at = self.situation(journal, run.target);
+            run.due_since = at.and_then(|at| self.pending_gauges.update(&at, run, self.clock_offset));
         }
-        for (TargetState { id: target, target: to, .. }, _) in session.pending_deliveries() {
-            self.0.entry((id, *target)).or_insert_with(|| {
-                let gauge = metrics::messaging().pending.with_label_values(&[to.kind.label(), &to.name]);
-                gauge.inc();
-                Counted(gauge)
-            });
-        }
+        self.pending_gauges.retain(session, |target| deliveries.is_due(target));
     }
 }
 

@@ -139,8 +139,8 @@ impl Worker {
         for run in deliveries.runs() {
             self.advance_run(journal, run);
         }
+        self.update_backlog(journal, &mut deliveries);
         journal.deliveries = deliveries;
-        journal.session().into_iter().for_each(|session| self.pending_gauges.update(session));
     }
 
     fn advance_run(&mut self, journal: &mut OpenJournal, run: &mut Run) {

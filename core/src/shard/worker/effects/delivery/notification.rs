@@ -107,6 +107,7 @@ impl Worker {
         };
         let since = range.since.map_or(at.now, |since| at.worker_time(since));
         let backoff = Backoff { since, retry_for: RETRY_FOR, max: BACKOFF_MAX };
+        run.due_since = Some(at.now);
         match outcome {
             Outcome::Sent(sent) => ended(sent.up_to.unwrap_or(range.last), DeliveryOutcome::Sent, None),
             Outcome::NoMoreParts => ended(range.last, DeliveryOutcome::Sent, None),
@@ -120,6 +121,7 @@ impl Worker {
             }
             Outcome::Retry { .. } | Outcome::Deferred { .. } | Outcome::Unknown => {
                 meter::count(at.state.target.kind, &at.state.target.name, "retrying");
+                run.due_since = Some(since);
                 run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());
                 None
             }

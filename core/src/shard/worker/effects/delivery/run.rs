@@ -20,6 +20,8 @@ pub(super) struct Run {
     pub(super) report: Option<Box<Input>>,
     /// No attempt is made before this time.
     pub(super) retry_at: Time,
+    /// Since when its next delivery is due, for metrics. A failed attempt knows the time of the event.
+    pub(super) due_since: Option<Time>,
     pub(super) webhook: WebhookProgress,
     pub(super) channel: ChannelPace,
 }
@@ -69,6 +71,7 @@ impl Deliveries {
                     status: Status::Idle,
                     report: None,
                     retry_at: Time(0),
+                    due_since: None,
                     webhook: WebhookProgress::default(),
                     channel: ChannelPace::default(),
                 });
@@ -82,6 +85,10 @@ impl Deliveries {
 
     pub(super) fn channel(&mut self) -> Option<&mut Run> {
         self.runs().find(|run| run.kind == TargetKind::Channel)
+    }
+
+    pub(super) fn is_due(&self, target: TargetId) -> bool {
+        self.0.iter().any(|run| run.target == target && run.due_since.is_some())
     }
 
     /// Whether a delivery keeps the session in memory.

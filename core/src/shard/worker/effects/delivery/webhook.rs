@@ -143,6 +143,7 @@ impl Worker {
         let progress = &mut run.webhook;
         (progress.cursor, progress.last_attempt) = (batch.cursor, at.now);
         progress.unrecorded += batch.accepted;
+        run.due_since = Some(at.now);
         let (outcome, undelivered) = batch.stop?;
         let name = &at.state.target.name;
         let retry_for = at.center.subscription(name).map_or(0, |subscription| subscription.retry_for);
@@ -165,6 +166,7 @@ impl Worker {
             return Some(failure(at, *last, Cause { reason: DeliveryReason::Expired, code }));
         }
         let since = undelivered.first().map_or(at.now, |(_, written)| at.worker_time(*written));
+        run.due_since = Some(since);
         run.retry_at = backoff(since).next_attempt(&outcome, at.now, self.shared.runtime.random());
         None
     }

@@ -1,0 +1,83 @@
+//! Publishes each queue's recent service level as metrics. The figures come from the rollups, so they equal
+//! those of a report for the same period.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_core::metrics;
+use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::background::{JournalSource, Lease, MaintenanceJob};
+use holdfast_core::store::changes;
+use holdfast_reports::local::Period;
+use holdfast_reports::metric::QueueFigures;
+use holdfast_reports::{Dimension, Quarter, Vector};
+
+use crate::query::{self, QueryError};
+
+/// The complete quarter hours that count, in addition to the current one.
+const PAST_QUARTERS: u32 = 4;
+/// The first and the longest pause between two updates.
+const PAUSE: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(30));
+
+/// The job that updates the service level metrics.
+pub struct ServiceLevelMetrics {
+    source: Arc<dyn JournalSource>,
+}
+
+impl ServiceLevelMetrics {
+    /// The job, to be registered on every node. It does nothing below storage level 3.
+    #[must_use]
+    pub fn new(source: Arc<dyn JournalSource>) -> Self {
+        Self { source }
+    }
+}
+
+/// The queues that have series. Dropping it removes them, because the job may continue on another node.
+#[derive(Default)]
+struct Published(Vec<String>);
+
+impl MaintenanceJob for ServiceLevelMetrics {
+    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+        let (source, runtime) = (self.source.clone(), self.source.runtime());
+        Box::pin(async move {
+            while source.center().level < changes::LEVEL {
+                runtime.sleep(PAUSE.0).await;
+            }
+            let (mut published, mut pause) = (Published::default(), PAUSE.0);
+            loop {
+                if let Err(error) = published.update(&*source).await {
+                    tracing::warn!(%error, "cannot read the service level for metrics; retrying");
+                    published = Published::default();
+                }
+                runtime.sleep(pause).await;
+                pause = (pause * 2).min(PAUSE.1);
+            }
+        })
+    }
+}
+
+impl Published {
+    async fn update(&mut self, source: &dyn JournalSource) -> Result<(), QueryError> {
+        let (center, now) = (source.center(), Quarter::containing(source.runtime().now().0));
+        let (units, period) = (center.units.keys().cloned().collect(), Period::recent(now, PAST_QUARTERS));
+        let totals = query::totals_by_unit(&*source.rows(), Dimension::Queue, units, &period).await?;
+        let gauges = metrics::reports();
+        for (name, queue) in &center.queues {
+            let mut sum = Vector::default();
+            totals.get(name).into_iter().flatten().for_each(|(_, vector)| sum.merge(vector));
+            let figure = QueueFigures::of(&sum).service_level;
+            let missed = figure.denominator.unwrap_or(0).saturating_sub(figure.numerator);
+            gauges.set_service_level(name, (figure.numerator, missed), queue.service_level_target);
+        }
+        let before = std::mem::replace(&mut self.0, center.queues.keys().cloned().collect());
+        let removed = before.iter().filter(|name| !center.queues.contains_key(*name));
+        removed.for_each(|name| gauges.remove_service_level(name));
+        Ok(())
+    }
+}
+
+impl Drop for Published {
+    fn drop(&mut self) {
+        self.0.iter().for_each(|name| metrics::reports().remove_service_level(name));
+    }
+}
