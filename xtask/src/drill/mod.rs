@@ -15,6 +15,7 @@ mod scenario;
 pub mod scene;
 mod silent;
 pub mod stage;
+mod upgrade;
 
 use std::path::PathBuf;
 
@@ -49,6 +50,8 @@ enum What {
     Erasure(erasure::Args),
     /// Move generated history from the embedded store to Cassandra, and compare the two
     Move(records::Args),
+    /// Upgrade from the previous release under load, roll back, upgrade again and raise the storage level
+    Upgrade(upgrade::Args),
     /// Run `holdfast drill` as an operator would
     Shipped(crate::test::drill::Args),
 }
@@ -128,6 +131,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Reports(args) => reports::run(args)?,
         What::Erasure(args) => erasure::run(args)?,
         What::Move(args) => records::run(args)?,
+        What::Upgrade(args) => upgrade::run(args)?,
         What::Shipped(args) => return crate::test::drill::run(args),
     };
     if report.is_missed() {

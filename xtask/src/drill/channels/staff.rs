@@ -2,6 +2,7 @@
 
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::ensure;
@@ -13,16 +14,38 @@ use crate::bench::server::http::{Answer, Client};
 
 /// The longest outage that a request survives.
 const PATIENCE: Duration = Duration::from_secs(120);
+/// The most error responses that are remembered.
+const ERRORS_MAX: usize = 10_000;
 
 pub struct Staff {
     nodes: Vec<SocketAddr>,
     key: String,
     next: AtomicUsize,
+    errors: Arc<Mutex<Vec<String>>>,
 }
 
 impl Staff {
     pub fn new(nodes: Vec<SocketAddr>, key: String) -> Self {
-        Self { nodes, key, next: AtomicUsize::new(0) }
+        Self { nodes, key, next: AtomicUsize::new(0), errors: Arc::default() }
+    }
+
+    /// A client with another key or token, which shares the list of [`Self::errors`] and starts at the next
+    /// node.
+    pub fn with_key(&self, key: &str) -> Self {
+        let next = AtomicUsize::new(self.next.fetch_add(1, Ordering::Relaxed));
+        Self { nodes: self.nodes.clone(), key: key.to_owned(), next, errors: Arc::clone(&self.errors) }
+    }
+
+    /// The responses that caused a retry. Failed connections are not among them.
+    pub fn errors(&self) -> Vec<String> {
+        self.errors.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    fn note_error(&self, error: String) {
+        let mut errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
+        if errors.len() < ERRORS_MAX {
+            errors.push(error);
+        }
     }
 
     /// The status and body of the first response that is not a temporary error.
@@ -56,7 +79,10 @@ impl Staff {
             let ask = |mut client: Client| client.ask_with(method, path, (headers, body));
             let failure = match Client::connect(node).and_then(ask) {
                 Ok(answer) if answer.status < 500 && answer.status != 429 => return Ok(answer),
-                Ok(answer) => answer.body,
+                Ok(answer) => {
+                    self.note_error(format!("{method} {path} at {node}: {} {}", answer.status, answer.body));
+                    answer.body
+                }
                 Err(error) => error.to_string(),
             };
             ensure!(began.elapsed() < PATIENCE, "{method} {path} failed for {PATIENCE:?}: {failure}");

@@ -85,7 +85,7 @@ impl Figures<'_> {
             let agents = self.staff.get(&self.path().replace("of=service", "of=agent"))?;
             let differences = self.differences(&json).len();
             let is_later = json["as_of"] != previous.0;
-            let is_stable = is_later && agents["rows"] == previous.1;
+            let is_stable = is_later && agents["rows"] == previous.1 && json["backfilling"] == false;
             if (differences == 0 && is_stable) || began.elapsed() > CATCH_UP {
                 return Ok(json);
             }

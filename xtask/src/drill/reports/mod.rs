@@ -1,8 +1,8 @@
 //! `cargo xtask drill reports`: scripted conversations run while nodes are killed. Reports must then equal the
 //! drill's own counts in every format, and search must survive the loss of an index.
 
-mod figures;
-mod search;
+pub(super) mod figures;
+pub(super) mod search;
 pub(super) mod traffic;
 
 use std::path::{Path, PathBuf};

@@ -18,15 +18,18 @@ const PATIENCE: Duration = Duration::from_secs(180);
 /// What a node logs at the end of a rebuild.
 const COMPLETE: &str = "the search index is complete";
 
-pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report) -> anyhow::Result<()> {
+/// Waits until every node finds `total` conversations.
+pub fn expect_complete(cluster: &Cluster, key: &str, total: u32, report: &mut Report) {
     eprintln!("--- search on every node");
-    let search_all = || cluster.nodes().filter_map(|node| search(node, key, total).err()).collect::<Vec<_>>();
     let began = now();
-    while !search_all().is_empty() && began.elapsed() < PATIENCE {
+    while !search_all(cluster, key, total).is_empty() && began.elapsed() < PATIENCE {
         pause(Duration::from_millis(500));
     }
-    expect_none(report, "search against the drill's count", &search_all());
+    expect_none(report, "search against the drill's count", &search_all(cluster, key, total));
+}
 
+pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report) -> anyhow::Result<()> {
+    expect_complete(cluster, key, total, report);
     let (victim, has_peers) = (cluster.nodes().last().context("no node")?, cluster.plan.nodes.len() > 1);
     eprintln!("--- delete the search index of node {}, and search while it is rebuilt", victim.slot.number);
     victim.kill()?;
@@ -52,9 +55,13 @@ pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report)
         report.bounded("searches during the rebuild", f64::from(searches), ("searches", Bound::Least(1.0)));
         ready::at_work(cluster)?;
     }
-    incomplete.extend(search_all());
+    incomplete.extend(search_all(cluster, key, total));
     expect_none(report, "search during and after the rebuild", &incomplete);
     Ok(())
+}
+
+fn search_all(cluster: &Cluster, key: &str, total: u32) -> Vec<String> {
+    cluster.nodes().filter_map(|node| search(node, key, total).err()).collect()
 }
 
 /// One search, without a retry. The error describes a response that does not cover every conversation.

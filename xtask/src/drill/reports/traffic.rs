@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicU32};
+use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
@@ -17,6 +18,8 @@ use crate::drill::channels::{items, text};
 use crate::load::center::PASSWORD;
 
 const LANES: u32 = 12;
+/// The number of different email addresses that customers give.
+const CUSTOMERS: u32 = 25;
 /// The longest wait for an offer.
 const OFFER_WITHIN: Duration = Duration::from_secs(120);
 /// The word that every conversation contains.
@@ -42,7 +45,7 @@ pub fn configuration(password_hash: &str) -> String {
         format!(
             "[queue.lane-{lane}]\nunit = \"drill\"\n\n\
              [service.lane-{lane}]\nunit = \"drill\"\nqueue = \"lane-{lane}\"\n\
-             timers = {{ absent_after = \"10m\", leave_after = \"20m\" }}\n\
+             timers = {{ absent_after = \"10m\", leave_after = \"20m\", idle_alert_after = \"1h\" }}\n\
              limits = {{ events_per_second = 1000, burst = 1000 }}\n\n\
              [agent.agent-{lane}]\nnick = \"Agent {lane}\"\nunits = [\"drill\"]\nroles = [\"agent\"]\n\
              queues = [\"lane-{lane}\"]\ncapacity = 20\npassword_hash = \"{password_hash}\"\n\n"
@@ -61,35 +64,79 @@ pub struct Tally {
 }
 
 impl Tally {
+    pub fn add(&mut self, other: Self) {
+        other.counts.into_iter().for_each(|(key, count)| *self.counts.entry(key).or_default() += count);
+        self.days.extend(other.days);
+    }
+
     fn note_day(&mut self, acknowledgement: &Value) {
         self.days.extend(text(&acknowledgement["at"]).get(..10).map(str::to_owned));
     }
 }
 
+/// A conversation that has ended.
+#[derive(Clone)]
+pub struct Record {
+    pub session: String,
+    /// The number in the names of its service and agent.
+    pub lane: u32,
+    pub email: String,
+    pub is_answered: bool,
+}
+
 pub struct Traffic {
-    public: Vec<SocketAddr>,
-    staff: Vec<SocketAddr>,
-    total: u32,
+    public: Staff,
+    staff: Staff,
+    /// The number of the first conversation.
+    first: u32,
+    /// `None` if it runs for as long as the disturbance.
+    total: Option<u32>,
     /// The time between the starts of two conversations.
     spacing: Duration,
     next: AtomicU32,
-    finished: AtomicU32,
-    failed: AtomicBool,
+    ended: Mutex<Vec<Record>>,
+    is_stopped: AtomicBool,
 }
 
 impl Traffic {
     pub fn new(plan: &Plan, total: u32, length: Duration) -> Self {
+        Self { total: Some(total), ..Self::continuous(plan, 0, length / total) }
+    }
+
+    /// Traffic that lasts as long as the disturbance. Each lane also opens two conversations before it, and
+    /// continues them after it.
+    pub fn continuous(plan: &Plan, first: u32, spacing: Duration) -> Self {
         let (public, staff) = plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
-        let (next, finished, failed) = Default::default();
-        Self { public, staff, total, spacing: length / total, next, finished, failed }
+        let [public, staff] = [public, staff].map(|nodes| Staff::new(nodes, String::new()));
+        let (ended, is_stopped) = Default::default();
+        Self { public, staff, first, total: None, spacing, next: first.into(), ended, is_stopped }
+    }
+
+    /// The conversations that have ended so far.
+    pub fn ended(&self) -> Vec<Record> {
+        self.ended.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    fn note_ended(&self, record: Record) {
+        self.ended.lock().unwrap_or_else(PoisonError::into_inner).push(record);
+    }
+
+    fn finished(&self) -> u32 {
+        self.ended.lock().unwrap_or_else(PoisonError::into_inner).len() as u32
+    }
+
+    /// The error responses after which a request was retried.
+    pub fn errors(&self) -> Vec<String> {
+        [self.public.errors(), self.staff.errors()].concat()
     }
 
     pub fn is_over(&self) -> bool {
-        self.failed.load(Relaxed) || self.finished.load(Relaxed) == self.total
+        self.is_stopped.load(Relaxed) || Some(self.finished()) == self.total
     }
 
     pub fn progress(&self) -> String {
-        format!("{} of {} conversations", self.finished.load(Relaxed), self.total)
+        let total = self.total.map_or(String::new(), |total| format!(" of {total}"));
+        format!("{}{total} conversations", self.finished())
     }
 
     /// Runs all conversations while `disturb` runs on this thread, and then signs the agents out.
@@ -97,62 +144,73 @@ impl Traffic {
         eprintln!("--- sign in {LANES} agents");
         let lanes: Vec<Lane<'_>> =
             (1..=LANES).map(|lane| Lane::sign_in(self, lane)).collect::<Result<_, _>>()?;
-        let began = now();
+        let start = (now(), self.next.load(Relaxed));
         std::thread::scope(|scope| {
-            let spawn = |lane| scope.spawn(move || self.stop_on_error(Lane::run(lane, began)));
+            let spawn = |lane| scope.spawn(move || self.stop_on_error(Lane::run(lane, start)));
             let threads: Vec<_> = lanes.into_iter().map(spawn).collect();
             let disturbed = self.stop_on_error(disturb());
+            self.is_stopped.fetch_or(self.total.is_none(), Relaxed);
             let mut all = Tally::default();
             for thread in threads {
-                let Tally { counts, days } =
-                    thread.join().ok().context("a thread of the drill panicked")??;
-                all.counts.extend(counts);
-                all.days.extend(days);
+                all.add(thread.join().ok().context("a thread of the drill panicked")??);
             }
             disturbed.map(|()| all)
         })
     }
 
     fn stop_on_error<T>(&self, result: anyhow::Result<T>) -> anyhow::Result<T> {
-        result.inspect_err(|_| self.failed.store(true, Relaxed))
+        result.inspect_err(|_| self.is_stopped.store(true, Relaxed))
     }
 }
 
 struct Lane<'a> {
     traffic: &'a Traffic,
+    number: u32,
     /// The name of its service and queue.
     name: String,
     agent: Staff,
     tally: Tally,
+    left_open: Option<[Chat; 2]>,
 }
 
 impl<'a> Lane<'a> {
     fn sign_in(traffic: &'a Traffic, lane: u32) -> anyhow::Result<Self> {
         let body = json!({"agent": format!("agent-{lane}"), "password": PASSWORD, "device": "drill"});
-        let signed_in = without_token(&traffic.staff, "/v1/sign-in", lane, &body)?;
-        let agent = Staff::new(traffic.staff.clone(), text(&signed_in["token"]).to_owned());
-        let mut tally = Tally::default();
-        tally.note_day(&agent.post("/v1/agents/me/state", &json!({"id": "ready", "state": "ready"}))?);
-        Ok(Self { traffic, name: format!("lane-{lane}"), agent, tally })
+        let signed_in = post_numbered(&traffic.staff, "/v1/sign-in", lane, &body)?;
+        let (name, agent) = (format!("lane-{lane}"), traffic.staff.with_key(text(&signed_in["token"])));
+        let mut lane = Self { traffic, number: lane, name, agent, tally: Tally::default(), left_open: None };
+        lane.set_state("ready")?;
+        if traffic.total.is_none() {
+            lane.left_open = Some(lane.leave_open()?);
+        }
+        Ok(lane)
     }
 
-    fn run(mut self, began: Instant) -> anyhow::Result<Tally> {
+    fn set_state(&mut self, state: &str) -> anyhow::Result<()> {
+        let body = json!({"id": format!("{state}-{}", self.traffic.first), "state": state});
+        self.tally.note_day(&self.agent.post("/v1/agents/me/state", &body)?);
+        Ok(())
+    }
+
+    /// The conversation with the number `first` is due at `began`.
+    fn run(mut self, (began, first): (Instant, u32)) -> anyhow::Result<Tally> {
         let traffic = self.traffic;
         loop {
             let number = traffic.next.fetch_add(1, Relaxed);
-            if number >= traffic.total || traffic.failed.load(Relaxed) {
+            if traffic.total.is_some_and(|total| number >= total) || traffic.is_stopped.load(Relaxed) {
                 break;
             }
-            while let Some(wait) = (traffic.spacing * number).checked_sub(began.elapsed()) {
+            while let Some(wait) = (traffic.spacing * (number - first)).checked_sub(began.elapsed()) {
                 // An agent who does not poll is signed out.
                 pause(wait.min(Duration::from_secs(5)));
                 self.agent.get("/v1/agents/me/events")?;
             }
             self.converse(number).with_context(|| format!("in conversation {number} of {}", self.name))?;
-            traffic.finished.fetch_add(1, Relaxed);
         }
-        let paused = self.agent.post("/v1/agents/me/state", &json!({"id": "done", "state": "not_ready"}))?;
-        self.tally.note_day(&paused);
+        if let Some(chats) = self.left_open.take() {
+            self.resume(chats).with_context(|| format!("in a conversation that {} left open", self.name))?;
+        }
+        self.set_state("not_ready")?;
         // A retry finds the token revoked.
         let (status, body) = self.agent.request("/v1/sign-out", Some(&json!({})))?;
         ensure!(matches!(status, 204 | 401), "cannot sign out: {status} {body}");
@@ -167,42 +225,108 @@ impl<'a> Lane<'a> {
 
     /// Of seven customers, one leaves the first queue, and one leaves the queue that they are transferred to.
     fn converse(&mut self, number: u32) -> anyhow::Result<()> {
-        let body =
-            json!({"service": self.name, "nick": "Customer", "text": format!("Where is {WORD} {number}?")});
-        let created = without_token(&self.traffic.public, "/v1/sessions", number, &body)?;
-        let customer = Staff::new(self.traffic.public.clone(), text(&created["token"]).to_owned());
-        let session = text(&created["session"]);
-        let act =
-            |who: &Staff, name: &str, body: Value| who.post(&format!("/v1/sessions/{session}/{name}"), &body);
-        self.count(&["started", "offered", "customer_messages", "closed"]);
+        let mut chat = self.create(number)?;
         if number % 7 == 3 {
-            self.count(&["abandoned"]);
-            return act(&customer, "close", json!({"id": "close"})).map(drop);
+            return self.abandon(chat);
         }
-        accept(&self.agent, session)?;
+        self.answer(&mut chat)?;
+        self.complete(chat)
+    }
+
+    /// Opens one conversation that stays with the agent, and one that waits in a queue.
+    fn leave_open(&mut self) -> anyhow::Result<[Chat; 2]> {
+        let mut assigned = self.create(self.traffic.next.fetch_add(1, Relaxed))?;
+        self.answer(&mut assigned)?;
+        let mut waiting = self.create(self.traffic.next.fetch_add(1, Relaxed))?;
+        self.answer(&mut waiting)?;
+        self.transfer(&waiting)?;
+        Ok([assigned, waiting])
+    }
+
+    fn resume(&mut self, [assigned, waiting]: [Chat; 2]) -> anyhow::Result<()> {
+        self.complete(assigned)?;
+        waiting.act(&waiting.customer, "messages", &json!({"id": "back", "text": "I am still waiting."}))?;
+        self.count(&["customer_messages"]);
+        self.abandon(waiting)
+    }
+
+    fn create(&mut self, number: u32) -> anyhow::Result<Chat> {
+        let (email, question) = (email(number), format!("Where is {WORD} {number}?"));
+        let body =
+            json!({"service": self.name, "nick": "Customer", "contact": {"email": email}, "text": question});
+        let created = post_numbered(&self.traffic.public, "/v1/sessions", number, &body)?;
+        self.count(&["started", "offered", "customer_messages", "closed"]);
+        let session = text(&created["session"]).to_owned();
+        let record = Record { session, lane: self.number, email, is_answered: false };
+        Ok(Chat { number, record, customer: self.traffic.public.with_key(text(&created["token"])) })
+    }
+
+    fn answer(&mut self, chat: &mut Chat) -> anyhow::Result<()> {
+        accept(&self.agent, &chat.record.session)?;
+        chat.record.is_answered = true;
         self.count(&["answered", "handled"]);
+        Ok(())
+    }
+
+    fn transfer(&mut self, chat: &Chat) -> anyhow::Result<()> {
+        self.count(&["transfers", "offered"]);
+        chat.act(&self.agent, "transfer", &json!({"id": "transfer", "queue": "unstaffed"}))
+    }
+
+    fn abandon(&mut self, chat: Chat) -> anyhow::Result<()> {
+        self.count(&["abandoned"]);
+        chat.act(&chat.customer, "close", &json!({"id": "close"}))?;
+        self.traffic.note_ended(chat.record);
+        Ok(())
+    }
+
+    /// The rest of a conversation that the agent has accepted.
+    fn complete(&mut self, chat: Chat) -> anyhow::Result<()> {
+        let (number, customer) = (chat.number, &chat.customer);
         for turn in 0..=number % 3 {
-            act(&self.agent, "messages", json!({"id": format!("a{turn}"), "text": "Let me check."}))?;
-            act(&customer, "messages", json!({"id": format!("c{turn}"), "text": "Thank you."}))?;
+            chat.act(&self.agent, "messages", &json!({"id": format!("a{turn}"), "text": "Let me check."}))?;
+            chat.act(customer, "messages", &json!({"id": format!("c{turn}"), "text": "Thank you."}))?;
             self.count(&["agent_messages", "customer_messages"]);
         }
         if number % 7 == 5 {
-            act(&self.agent, "transfer", json!({"id": "transfer", "queue": "unstaffed"}))?;
-            self.count(&["transfers", "offered", "abandoned"]);
-            return act(&customer, "close", json!({"id": "close"})).map(drop);
+            self.transfer(&chat)?;
+            return self.abandon(chat);
         }
         if number.is_multiple_of(2) {
             let stars = number % 5 + 1;
-            act(&customer, "data", json!({"id": "stars", "set": {"customer.stars": stars.to_string()}}))?;
+            chat.act(
+                customer,
+                "data",
+                &json!({"id": "stars", "set": {"customer.stars": stars.to_string()}}),
+            )?;
             self.count(if stars >= 4 {
                 &["survey_answers", "survey_satisfied"]
             } else {
                 &["survey_answers"]
             });
         }
-        act(&customer, "close", json!({"id": "close"}))?;
-        act(&self.agent, "conclude", json!({"id": "conclude", "disposition": "solved"})).map(drop)
+        chat.act(customer, "close", &json!({"id": "close"}))?;
+        chat.act(&self.agent, "conclude", &json!({"id": "conclude", "disposition": "solved"}))?;
+        self.traffic.note_ended(chat.record);
+        Ok(())
     }
+}
+
+/// An open conversation.
+struct Chat {
+    number: u32,
+    record: Record,
+    customer: Staff,
+}
+
+impl Chat {
+    fn act(&self, who: &Staff, name: &str, body: &Value) -> anyhow::Result<()> {
+        who.post(&format!("/v1/sessions/{}/{name}", self.record.session), body).map(drop)
+    }
+}
+
+fn email(number: u32) -> String {
+    format!("customer-{}@example.com", number % CUSTOMERS)
 }
 
 /// Accepts the session's offer, or a later one if it has expired.
@@ -227,9 +351,12 @@ pub fn accept(agent: &Staff, session: &str) -> anyhow::Result<()> {
 
 /// A POST with an idempotency key that is derived from `number`.
 pub fn without_token(nodes: &[SocketAddr], path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
+    post_numbered(&Staff::new(nodes.to_vec(), String::new()), path, number, body)
+}
+
+fn post_numbered(client: &Staff, path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
     let key = format!("reports-drill-{number:016}");
-    let answer =
-        Staff::new(nodes.to_vec(), String::new()).send(path, ("idempotency-key", &key), Some(body))?;
+    let answer = client.send(path, ("idempotency-key", &key), Some(body))?;
     ensure!(answer.status < 300, "POST {path}: {} {}", answer.status, answer.body);
     Ok(serde_json::from_str(&answer.body)?)
 }

@@ -1,0 +1,215 @@
+//! `cargo xtask drill upgrade`: follows `docs/runbook/upgrade.md` on a cluster that the previous release has
+//! created and filled. Under load it upgrades, rolls back, upgrades again and raises the storage level.
+
+mod operator;
+mod records;
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+
+use super::channels::staff::Staff;
+use super::observe::history::History;
+use super::observe::logs;
+use super::play::{People, Play};
+use super::reports::figures::Figures;
+use super::reports::traffic::{self, Record, Tally, Traffic};
+use super::reports::{expect_none, search};
+use super::{folder, stage};
+use crate::bench::machine::now;
+use crate::bench::report::{Bound, Report};
+use crate::cluster::store::Store;
+use crate::cluster::whole::Cluster;
+use crate::cluster::{Program, key};
+use crate::load::center;
+use operator::{Operator, Release};
+use records::Records;
+
+const NODES: u8 = 3;
+/// The agents of `holdfast load`.
+const LOAD_AGENTS: u32 = 4;
+/// The time between the starts of two scripted conversations under load.
+const SPACING: Duration = Duration::from_millis(500);
+/// How long the cluster runs undisturbed after each step.
+const CALM: Duration = Duration::from_secs(4);
+
+/// A cluster of the previous release is upgraded while people chat.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "The node logs are in target/drill/upgrade. To use an existing Cassandra, set
+HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a request fails, a node is evicted or logs an error, or a
+conversation is missing from the record lists, contacts, reports or search.
+
+Examples:
+  cargo xtask drill upgrade --from ../previous/target/release/holdfast
+  cargo xtask drill upgrade --from holdfast-0.2.0 --binary holdfast-0.3.0 --sessions 200 --rate 100")]
+pub struct Args {
+    /// The binary of the previous release
+    #[arg(long, value_name = "FILE")]
+    from: PathBuf,
+    /// Number of conversations that the previous release stores before the load starts
+    #[arg(long, default_value_t = 100, value_name = "N", value_parser = clap::value_parser!(u32).range(10..=10_000))]
+    conversations: u32,
+    /// Concurrent sessions of `holdfast load`
+    #[arg(long, default_value_t = 60, value_name = "N")]
+    sessions: u32,
+    /// Total sends per second of `holdfast load`
+    #[arg(long, default_value_t = 30.0, value_name = "N")]
+    rate: f64,
+    #[command(flatten)]
+    program: Program,
+}
+
+impl Args {
+    fn people(&self) -> People {
+        let (sessions, rate, transport) = (self.sessions, self.rate, "mixed".to_owned());
+        People { sessions, rate, transport, agents: LOAD_AGENTS, crowd: 0, talkers: None, full_rate: rate }
+    }
+}
+
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    ensure!(args.from.is_file(), "{} is not an executable", args.from.display());
+    let (previous, current) = (std::path::absolute(&args.from)?, args.program.get()?);
+    let (began, home) = (now(), folder().join("upgrade"));
+    std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
+    let (store, _cassandra) = match Store::named("upgrade") {
+        Some(store) => (store, None),
+        None => stage::store(1, Duration::ZERO)?,
+    };
+    let file = home.join("center.toml");
+    let key = write_center(&previous, &file, args.sessions)?;
+    let guard = super::reports::start(&home, (previous.clone(), store), &file)?;
+    let cluster = &guard.0;
+
+    eprintln!("--- the previous release stores {} conversations", args.conversations);
+    let history = Traffic::new(&cluster.plan, args.conversations, Duration::ZERO);
+    let mut tally = history.run_during(|| Ok(()))?;
+    let load_history = home.join("history.jsonl");
+    let mut drill = Drill {
+        operator: Operator::new(cluster, [previous, current]),
+        play: Play::start(cluster, (&args.people(), None), &load_history)?,
+        records: Records::new(&cluster.plan, &key),
+        report: Report::new("upgrade"),
+        history: history.ended(),
+    };
+    drill.play.acknowledges(cluster, f64::from(args.sessions))?;
+    let traffic = Traffic::continuous(&cluster.plan, args.conversations, SPACING);
+    tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
+
+    let Drill { mut operator, play, mut records, mut report, history: old } = drill;
+    judge_load(play, &load_history, &mut report)?;
+    expect_none(&mut report, "failed scripted requests", &[history.errors(), traffic.errors()].concat());
+    let all = [old, traffic.ended()].concat();
+    report.headline("scripted conversations", all.len() as f64, "conversations");
+    records.check("at the end", (&all, Release::Current), &mut report)?;
+    records.check_contacts(&all, &mut report)?;
+    judge_reports(operator.cluster(), (&key, &tally), &mut report)?;
+    records.check_agents(&all, &tally, &mut report)?;
+    search::expect_complete(operator.cluster(), &key, u32::try_from(all.len())?, &mut report);
+    judge_nodes(&operator, &mut report)?;
+    expect_none(&mut report, "previous release at level 3", operator.try_late_rollback()?.as_slice());
+    report.headline("duration", began.elapsed().as_secs_f64(), "s");
+    report.finish(&folder(), false)?;
+    Ok(report)
+}
+
+/// Returns an API key that sees the scripted conversations, but not those of `holdfast load`.
+fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<String> {
+    center::write(binary, file, (sessions, LOAD_AGENTS))?;
+    let (key, key_hash) = key::generate(binary)?;
+    let text = format!(
+        "{}\n[unit.drill]\ntitle = \"Drill\"\n\n\
+         [key.drill]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"drill\"]\nkey_sha256 = \"{key_hash}\"\n\n{}",
+        std::fs::read_to_string(file)?,
+        traffic::configuration(&center::hash(binary)?)
+    );
+    std::fs::write(file, text)?;
+    Ok(key)
+}
+
+/// The part of the drill that runs under load.
+struct Drill {
+    operator: Operator,
+    play: Play,
+    records: Records,
+    report: Report,
+    /// The conversations that ended before the load started.
+    history: Vec<Record>,
+}
+
+impl Drill {
+    fn follow_runbook(&mut self, traffic: &Traffic) -> anyhow::Result<()> {
+        self.check("before the upgrade", Release::Previous, traffic)?;
+        self.operator.prepare()?;
+        self.replace(1, Release::Current)?;
+        expect_none(
+            &mut self.report,
+            "level 3 beside old nodes",
+            self.operator.try_early_raise()?.as_slice(),
+        );
+        (2..=NODES).try_for_each(|number| self.replace(number, Release::Current))?;
+        self.check("after the upgrade", Release::Current, traffic)?;
+
+        (1..=NODES).rev().try_for_each(|number| self.replace(number, Release::Previous))?;
+        // A rollback of the chart runs the schema job of the previous release.
+        self.operator.apply_schema(Release::Previous)?;
+        self.check("after the rollback", Release::Previous, traffic)?;
+
+        self.operator.prepare()?;
+        (1..=NODES).try_for_each(|number| self.replace(number, Release::Current))?;
+        self.check("after the second upgrade", Release::Current, traffic)?;
+
+        self.operator.raise_level()?;
+        self.check("at level 3", Release::Current, traffic)
+    }
+
+    fn replace(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
+        self.operator.replace(number, release)?;
+        // Otherwise the next node to stop would have more than its share of the clients, and this one none.
+        self.play.call_home()
+    }
+
+    /// Checks all conversations that have ended, while all nodes run `release`.
+    fn check(&mut self, phase: &str, release: Release, traffic: &Traffic) -> anyhow::Result<()> {
+        self.play.wait(CALM)?;
+        ensure!(!traffic.is_over(), "a scripted conversation failed");
+        let all = [self.history.clone(), traffic.ended()].concat();
+        self.records.check(phase, (&all, release), &mut self.report)
+    }
+}
+
+fn judge_load(play: Play, history: &Path, report: &mut Report) -> anyhow::Result<()> {
+    let (is_ok, verdict) = play.end()?;
+    report.note(verdict);
+    report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
+    let history = History::read(history)?;
+    report.headline("messages of the load", history.messages.len() as f64, "messages");
+    let failed: Vec<_> = history.failures.iter().map(|failure| format!("{failure:?}")).collect();
+    expect_none(report, "failed requests of the load", &failed);
+    Ok(())
+}
+
+fn judge_reports(cluster: &Cluster, (key, tally): (&str, &Tally), report: &mut Report) -> anyhow::Result<()> {
+    let plan = &cluster.plan;
+    let staff = Staff::new(plan.nodes.iter().map(|node| node.staff()).collect(), key.to_owned());
+    Figures { plan, staff: &staff, key, tally }.judge(report)
+}
+
+fn judge_nodes(operator: &Operator, report: &mut Report) -> anyhow::Result<()> {
+    expect_none(report, "quarantined journals", &operator.quarantined()?);
+    let evictions: Vec<_> = logs::read(operator.cluster())?
+        .into_iter()
+        .filter(|entry| entry.message == logs::EVICTION_PROPOSED)
+        .map(|entry| format!("n{} proposed to evict {}: {}", entry.node, entry.peer, entry.reason))
+        .collect();
+    expect_none(report, "evictions", &evictions);
+    let mut errors = Vec::new();
+    for node in operator.cluster().nodes() {
+        let log = String::from_utf8_lossy(&std::fs::read(node.log())?).into_owned();
+        let lines =
+            log.lines().filter(|line| line.contains("\"level\":\"ERROR\"") || line.contains("panicked"));
+        errors.extend(lines.map(|line| format!("{}: {line}", node.slot.name())));
+    }
+    expect_none(report, "errors in the logs", &errors);
+    Ok(())
+}

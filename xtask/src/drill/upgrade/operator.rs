@@ -1,0 +1,153 @@
+//! The commands of the upgrade runbook.
+
+use std::path::PathBuf;
+use std::process::Command;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+
+use super::NODES;
+use crate::bench::machine::{now, pause};
+use crate::cassandra::State;
+use crate::cluster::node::Node;
+use crate::cluster::ready;
+use crate::cluster::whole::Cluster;
+
+/// The sections that raise the level.
+const LEVEL_3: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n";
+/// What a release reports when the level is too high for it.
+const TOO_OLD: &str = "needs-a-later-release-of-holdfast";
+/// The longest wait for such a release to exit.
+const EXIT_WITHIN: Duration = Duration::from_secs(60);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Release {
+    Previous,
+    Current,
+}
+
+pub struct Operator {
+    /// Its plan names the binary that was started last.
+    cluster: Cluster,
+    previous: PathBuf,
+    current: PathBuf,
+    /// What nodes reported before they were stopped.
+    quarantined: Vec<String>,
+}
+
+impl Operator {
+    pub fn new(cluster: &Cluster, [previous, current]: [PathBuf; 2]) -> Self {
+        Self { cluster: cluster.clone(), previous, current, quarantined: Vec::new() }
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    fn binary(&self, release: Release) -> &PathBuf {
+        match release {
+            Release::Previous => &self.previous,
+            Release::Current => &self.current,
+        }
+    }
+
+    /// Runs a command against the last node, which is upgraded last. Returns its success and all its output.
+    fn try_run(&self, release: Release, arguments: &[&str]) -> anyhow::Result<(bool, String)> {
+        let plan = &self.cluster.plan;
+        let mut command = Command::new(self.binary(release));
+        command.args(arguments).current_dir(&plan.folder).envs(plan.store.variables());
+        command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.slot(NODES)?.ops()));
+        command.env("HOLDFAST_KEY", plan.key.as_ref().context("the cluster has no admin key")?);
+        let done =
+            command.output().with_context(|| format!("cannot run holdfast {}", arguments.join(" ")))?;
+        let output = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
+        Ok((done.status.success(), output))
+    }
+
+    fn run(&self, release: Release, arguments: &[&str]) -> anyhow::Result<String> {
+        let (is_ok, output) = self.try_run(release, arguments)?;
+        ensure!(is_ok, "holdfast {} of the {release:?} release failed: {output}", arguments.join(" "));
+        Ok(output)
+    }
+
+    /// The steps before the first node is replaced.
+    pub fn prepare(&self) -> anyhow::Result<()> {
+        eprintln!("--- check the configuration and apply the schema with the current release");
+        self.run(Release::Current, &["config", "check", &self.cluster.plan.center.to_string_lossy()])?;
+        self.apply_schema(Release::Current)
+    }
+
+    pub fn apply_schema(&self, release: Release) -> anyhow::Result<()> {
+        self.run(release, &["schema", "apply"]).map(drop)
+    }
+
+    /// Stops a node, starts `release` on its directory, and waits until it has its shards.
+    pub fn replace(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
+        eprintln!("--- node {number}: start the {} release", format!("{release:?}").to_lowercase());
+        let node = self.cluster.node(number)?;
+        self.quarantined.extend(quarantined(node)?);
+        node.end()?;
+        self.cluster.plan.binary = self.binary(release).clone();
+        self.cluster.start(number)?;
+        ready::wait(&self.cluster)?;
+        let status = self.run(release, &["cluster", "status"])?;
+        ensure!(status.contains(&format!("n{number} ")), "the status lacks node {number}: {status}");
+        Ok(())
+    }
+
+    /// The nodes that have, or had when they stopped, a quarantined journal.
+    pub fn quarantined(&self) -> anyhow::Result<Vec<String>> {
+        let mut found = self.quarantined.clone();
+        for node in self.cluster.nodes() {
+            found.extend(quarantined(node)?);
+        }
+        Ok(found)
+    }
+
+    /// Applies a configuration that needs level 3 through one node.
+    fn apply_level_3(&self, number: u8) -> anyhow::Result<(bool, String)> {
+        let plan = &self.cluster.plan;
+        let file = plan.center.with_file_name("center-3.toml");
+        std::fs::write(&file, std::fs::read_to_string(&plan.center)? + LEVEL_3)?;
+        let url = format!("http://{}", plan.slot(number)?.ops());
+        self.try_run(Release::Current, &["apply", &file.to_string_lossy(), "--ops", &url])
+    }
+
+    /// While only node 1 is upgraded, it must reject level 3 and name the others. Returns what went wrong.
+    pub fn try_early_raise(&self) -> anyhow::Result<Option<String>> {
+        let (is_applied, output) = self.apply_level_3(1)?;
+        let names_old_nodes = (2..=NODES).all(|number| output.contains(&format!("n{number}")));
+        Ok((is_applied || !names_old_nodes).then_some(output))
+    }
+
+    pub fn raise_level(&self) -> anyhow::Result<()> {
+        eprintln!("--- raise the level to 3");
+        let (is_applied, output) = self.apply_level_3(1)?;
+        ensure!(is_applied, "cannot raise the level: {output}");
+        Ok(())
+    }
+
+    /// At level 3 the previous release must exit with the documented error, and the node must then return with
+    /// the current one. Returns what went wrong.
+    pub fn try_late_rollback(&mut self) -> anyhow::Result<Option<String>> {
+        eprintln!("--- node {NODES}: the previous release must not start at level 3");
+        self.cluster.node(NODES)?.end()?;
+        self.cluster.plan.binary = self.previous.clone();
+        self.cluster.start(NODES)?;
+        let (node, began) = (self.cluster.node(NODES)?, now());
+        while node.state() != State::Gone && began.elapsed() < EXIT_WITHIN {
+            pause(Duration::from_millis(100));
+        }
+        let (has_exited, output) = (node.state() == State::Gone, node.last_words());
+        node.kill()?;
+        self.cluster.plan.binary = self.current.clone();
+        self.cluster.start(NODES)?;
+        ready::wait(&self.cluster)?;
+        Ok((!has_exited || !output.contains(TOO_OLD)).then(|| format!("exited: {has_exited}; {output}")))
+    }
+}
+
+fn quarantined(node: Node<'_>) -> anyhow::Result<Option<String>> {
+    let count = node.look()?.count("holdfast_sessions_quarantined");
+    Ok((count > 0).then(|| format!("{} has {count}", node.slot.name())))
+}

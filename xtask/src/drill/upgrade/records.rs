@@ -1,0 +1,204 @@
+//! Checks that every scripted conversation is listed, keeps its transcript, and belongs to its contact and agent.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use anyhow::Context as _;
+use serde_json::Value;
+
+use super::operator::Release;
+use crate::bench::machine::{now, pause};
+use crate::bench::report::Report;
+use crate::cluster::plan::Plan;
+use crate::drill::channels::staff::Staff;
+use crate::drill::channels::{items, text};
+use crate::drill::reports::expect_none;
+use crate::drill::reports::traffic::{Record, Tally};
+
+/// The longest wait for what is written in the background.
+const CATCH_UP: Duration = Duration::from_secs(90);
+
+pub struct Records {
+    /// Each request goes to the next node.
+    staff: Staff,
+    /// The first reading of each stopped conversation, and the release that served it.
+    transcripts: BTreeMap<String, (Value, Release)>,
+}
+
+impl Records {
+    pub fn new(plan: &Plan, key: &str) -> Self {
+        let staff = Staff::new(plan.nodes.iter().map(|node| node.staff()).collect(), key.to_owned());
+        Self { staff, transcripts: BTreeMap::new() }
+    }
+
+    /// Checks the lists and transcripts of conversations that have ended, while all nodes run `release`.
+    pub fn check(
+        &mut self,
+        phase: &str,
+        (records, release): (&[Record], Release),
+        report: &mut Report,
+    ) -> anyhow::Result<()> {
+        eprintln!("--- {phase}: read the lists and transcripts of {} conversations", records.len());
+        expect_none(report, &format!("record lists {phase}"), &eventually(|| self.unlisted(records))?);
+        let mut changed = Vec::new();
+        for Record { session, .. } in records {
+            changed.extend(self.compare_transcript(session, release)?);
+        }
+        expect_none(report, &format!("transcripts {phase}"), &changed);
+        Ok(())
+    }
+
+    /// Conversations that a list lacks or repeats. Lists also hold open conversations, which are not checked.
+    fn unlisted(&self, records: &[Record]) -> anyhow::Result<Vec<String>> {
+        let lists = group(records, |record| {
+            let Record { lane, email, is_answered, .. } = record;
+            let all = [
+                "&state=closed".to_owned(),
+                format!("&service=lane-{lane}"),
+                format!("&contact.email={email}"),
+            ];
+            all.into_iter().chain(is_answered.then(|| format!("&agent=agent-{lane}"))).collect()
+        });
+        let mut found = Vec::new();
+        for (filter, expected) in lists {
+            let listed = self.staff.sessions(&filter)?;
+            for session in expected {
+                let count = listed.iter().filter(|listed| *listed == session).count();
+                found.extend((count != 1).then(|| format!("{filter} has {session} {count} times")));
+            }
+        }
+        Ok(found)
+    }
+
+    fn compare_transcript(&mut self, session: &str, release: Release) -> anyhow::Result<Option<String>> {
+        let mut events = Value::Null;
+        let open = eventually(|| {
+            events = self.staff.get(&format!("/v1/records/{session}/transcript"))?["events"].take();
+            let is_stopped = items(&events).last().is_some_and(|event| event["type"] == "stopped");
+            Ok((!is_stopped).then(|| format!("{session} has not stopped")).into_iter().collect())
+        })?;
+        let (first, first_release) =
+            self.transcripts.entry(session.to_owned()).or_insert_with(|| (events.clone(), release));
+        let is_same = match (*first_release, release) {
+            (Release::Previous, Release::Current) => extends(&events, first),
+            (Release::Current, Release::Previous) => extends(first, &events),
+            (Release::Previous, Release::Previous) | (Release::Current, Release::Current) => *first == events,
+        };
+        let changed = (!is_same).then(|| format!("{session} has {events} instead of {first}"));
+        Ok(open.into_iter().next().or(changed))
+    }
+
+    /// Each email address must have one contact, whose history is exactly that address's conversations.
+    pub fn check_contacts(&self, records: &[Record], report: &mut Report) -> anyhow::Result<()> {
+        eprintln!("--- read the history of every contact");
+        let people = group(records, |record| vec![record.email.clone()]);
+        let wrong = eventually(|| {
+            let mut found = Vec::new();
+            for (email, expected) in &people {
+                let contacts = self.staff.get(&format!("/v1/contacts?email={email}"))?;
+                let [contact] = items(&contacts["contacts"]) else {
+                    found.push(format!("{email} has {} contacts", items(&contacts["contacts"]).len()));
+                    continue;
+                };
+                let history = self.history(text(&contact["contact_id"]))?;
+                if !history.iter().eq(expected) {
+                    found.push(format!("{email} has {history:?} instead of {expected:?}"));
+                }
+            }
+            Ok(found)
+        })?;
+        expect_none(report, "contacts against the drill's customers", &wrong);
+        Ok(())
+    }
+
+    /// The conversations of a contact, sorted by id.
+    fn history(&self, contact: &str) -> anyhow::Result<Vec<String>> {
+        let (mut sessions, mut cursor) = (Vec::new(), String::new());
+        loop {
+            let page = self.staff.get(&format!("/v1/contacts/{contact}/history?limit=100{cursor}"))?;
+            let entries = items(&page["entries"]).iter();
+            sessions.extend(entries.map(|entry| text(&entry["record"]["session"]).to_owned()));
+            let Some(next) = page["cursor"].as_str() else { break };
+            cursor = format!("&cursor={next}");
+        }
+        sessions.sort();
+        Ok(sessions)
+    }
+
+    /// The report must have each agent's conversations and working time.
+    pub fn check_agents(&self, records: &[Record], tally: &Tally, report: &mut Report) -> anyhow::Result<()> {
+        let (from, to) = tally.days.first().zip(tally.days.last()).context("the drill recorded no day")?;
+        let figures = self.staff.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=agent"))?;
+        let agents = group(records, |record| {
+            record.is_answered.then(|| format!("agent-{}", record.lane)).into_iter().collect()
+        });
+        let mut wrong = Vec::new();
+        for (agent, sessions) in agents {
+            let row = items(&figures["rows"]).iter().find(|row| row["id"] == agent);
+            let metrics = row.map_or(&Value::Null, |row| &row["metrics"]);
+            let (handled, time) = (&metrics["handled"], &metrics["signed_in_time"]);
+            if *handled != sessions.len() || time.as_f64() <= Some(0.0) {
+                wrong.push(format!("{agent} handled {handled} of {} in {time}", sessions.len()));
+            }
+        }
+        expect_none(report, "agents against the drill's counts", &wrong);
+        Ok(())
+    }
+}
+
+/// The session ids under each of their keys.
+fn group(records: &[Record], keys: impl Fn(&Record) -> Vec<String>) -> BTreeMap<String, BTreeSet<&str>> {
+    let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
+    for record in records {
+        for key in keys(record) {
+            groups.entry(key).or_default().insert(record.session.as_str());
+        }
+    }
+    groups
+}
+
+/// Repeats a check until it finds no difference, and returns the last differences.
+fn eventually(mut check: impl FnMut() -> anyhow::Result<Vec<String>>) -> anyhow::Result<Vec<String>> {
+    let began = now();
+    loop {
+        let differences = check()?;
+        if differences.is_empty() || began.elapsed() > CATCH_UP {
+            return Ok(differences);
+        }
+        pause(Duration::from_millis(500));
+    }
+}
+
+/// Whether `newer` differs from `older` only by additional fields.
+fn extends(newer: &Value, older: &Value) -> bool {
+    match (newer, older) {
+        (Value::Object(newer), Value::Object(older)) => {
+            older.iter().all(|(name, older)| newer.get(name).is_some_and(|newer| extends(newer, older)))
+        }
+        (Value::Array(newer), Value::Array(older)) => {
+            newer.len() == older.len() && newer.iter().zip(older).all(|(newer, older)| extends(newer, older))
+        }
+        _ => newer == older,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_newer_transcript_may_add_fields_but_no_events() {
+        let older = json!([{"seq": 1, "text": "Hello"}]);
+        assert!(extends(&json!([{"seq": 1, "text": "Hello", "channel": null}]), &older));
+        for newer in [
+            json!([]),
+            json!([{"seq": 1}]),
+            json!([{"seq": 1, "text": "Hallo"}]),
+            json!([{"seq": 1, "text": "Hello"}, {"seq": 2}]),
+        ] {
+            assert!(!extends(&newer, &older), "{newer}");
+        }
+    }
+}
