@@ -23,21 +23,21 @@ async fn node(folder: &Path, fresh: &Fresh) -> Node {
 }
 
 /// Opens the tables of a release; `None` after saying that there is no Cassandra.
-async fn open(folder: &Path, (test, story): (&str, &str)) -> Option<Played> {
+async fn open(folder: &Path, (test, story): (&str, &Story)) -> Option<Played> {
     let fresh = Fresh::of(test).await?;
     fresh.tables().await;
     for row in read(folder, TABLES).lines() {
         fresh.run(row).await;
     }
     let node = node(folder, &fresh).await;
-    Some(Story::read(folder, story).play(node.addresses(), &mut kept(folder)).await)
+    Some(story.play(node.addresses(), &mut kept(folder)).await)
 }
 
 #[tokio::test]
 async fn tables_of_earlier_releases_open_and_go_on() {
     // A release that did not change the stored format may have no tables of its own.
     for folder in releases().into_iter().filter(|folder| folder.join(TABLES).exists()) {
-        let Some(played) = open(&folder, ("released", OPENED)).await else { return };
+        let Some(played) = open(&folder, ("released", &Story::read(&folder, OPENED))).await else { return };
         played.expect_as_told();
     }
 }
@@ -58,8 +58,9 @@ async fn record_tables() {
     data.play(node.addresses(), &mut known).await;
     node.kill();
     std::fs::write(folder.join(TABLES), rows(&fresh).await).expect("written");
-    let first = open(&folder, ("recorded_1", "opened.jsonl")).await.expect("a cluster");
-    let second = open(&folder, ("recorded_2", "opened.jsonl")).await.expect("a cluster");
+    let opened = Story::read(&folder, "opened.jsonl").without_answers();
+    let first = open(&folder, ("recorded_1", &opened)).await.expect("a cluster");
+    let second = open(&folder, ("recorded_2", &opened)).await.expect("a cluster");
     let lines = first.both(&second, true);
     let lines = lines.iter().map(|line| serde_json::to_string(line).expect("JSON") + "\n");
     std::fs::write(folder.join(OPENED), lines.collect::<String>()).expect("written");

@@ -9,11 +9,16 @@ mod reports;
 mod statistics;
 mod story;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use self::story::{Story, kept, names, plan, read, releases};
 use crate::support::Node;
+
+/// The releases whose stores must be raised to level 3.
+pub fn below_level_3() -> Vec<PathBuf> {
+    releases().into_iter().take_while(|folder| !folder.ends_with("format-3")).collect()
+}
 
 /// The directory that a release has written.
 fn unpack(folder: &Path, data: &Path) {

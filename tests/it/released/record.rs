@@ -4,12 +4,20 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::story::{Line, Story, kept, names, plan, releases};
+use super::story::{Line, SECRETS, Story, kept, names, plan, releases};
 use super::{lists, unpack};
 use crate::support::Node;
 
 /// What a release begins with: the stories and contact centers of the one before.
-const GIVEN: [&str; 5] = ["center.toml", "center-2.toml", "requests.jsonl", "data.jsonl", "opened.jsonl"];
+const GIVEN: [&str; 7] = [
+    "center.toml",
+    "center-2.toml",
+    "responses.toml",
+    SECRETS,
+    "requests.jsonl",
+    "data.jsonl",
+    "opened.jsonl",
+];
 
 fn write(folder: &Path, file: &str, lines: impl IntoIterator<Item = String>) {
     let text: String = lines.into_iter().map(|line| line + "\n").collect();
@@ -49,7 +57,7 @@ async fn record() {
     known.retain(|_, value| value.as_str().is_some_and(|text| text.len() == 36));
     std::fs::write(folder.join("names.json"), serde_json::to_string_pretty(&known).expect("JSON"))
         .expect("written");
-    let opened = Story::read(&folder, "opened.jsonl");
+    let opened = Story::read(&folder, "opened.jsonl").without_answers();
     let mut twice = Vec::new();
     for _ in 0..2 {
         let plan = plan(&folder);

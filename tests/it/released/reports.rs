@@ -4,8 +4,8 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use super::story::{plan, releases};
-use super::unpack;
+use super::story::plan;
+use super::{below_level_3, unpack};
 use crate::support::http::ask;
 use crate::support::node::KEY;
 use crate::support::wait::until;
@@ -54,7 +54,7 @@ async fn upgrade_and_report(folder: &Path) {
 
 #[tokio::test]
 async fn the_conversations_of_released_stores_are_reported_after_the_level_is_raised() {
-    let folders = releases();
+    let folders = below_level_3();
     futures_util::future::join_all(folders.iter().map(|folder| upgrade_and_report(folder))).await;
 }
 

@@ -2,14 +2,14 @@
 
 use serde_json::json;
 
-use super::story::{kept, plan, releases};
-use super::unpack;
+use super::story::{kept, plan};
+use super::{below_level_3, unpack};
 use crate::support::Agent;
 use crate::support::node::KEY;
 
 #[tokio::test]
 async fn conversations_of_earlier_releases_have_statistics_after_the_raise() {
-    for folder in releases() {
+    for folder in below_level_3() {
         let (plan, names) = (plan(&folder), kept(&folder));
         unpack(&folder, &plan.data());
         let node = plan.start().await;

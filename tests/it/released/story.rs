@@ -11,6 +11,9 @@ use crate::support::http::{Answer, ask};
 use crate::support::node::{KEY, Plan};
 use crate::support::wait::{PATIENCE, until_within};
 
+/// The secret files by name. A stored configuration refers to URLs in this way, so it holds no port.
+pub const SECRETS: &str = "secrets.json";
+
 /// What answers were kept for later requests, by name.
 pub type Names = BTreeMap<String, Value>;
 
@@ -40,9 +43,31 @@ pub fn kept(folder: &Path) -> Names {
     kept.into_iter().chain(names()).collect()
 }
 
-/// A node that has the contact center of a release.
+/// A node that has the contact center of a release, and the secrets that it refers to.
 pub fn plan(folder: &Path) -> Plan {
-    Plan::new().center(&read(folder, "center.toml"))
+    let plan = Plan::new().center(&read(folder, "center.toml"));
+    if !folder.join(SECRETS).exists() {
+        return plan;
+    }
+    let secrets: BTreeMap<String, String> = serde_json::from_str(&read(folder, SECRETS)).expect("secrets");
+    let (directory, receiver) = (plan.data().with_file_name("secrets"), start_receiver());
+    std::fs::create_dir(&directory).expect("a directory");
+    for (name, value) in secrets {
+        std::fs::write(directory.join(name), value.replace("{receiver}", &receiver)).expect("written");
+    }
+    plan.set("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
+}
+
+/// Starts a server that accepts every delivery, and returns its URL.
+#[expect(clippy::disallowed_methods, reason = "it ends with the test's runtime")]
+fn start_receiver() -> String {
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
+    let url = format!("http://{}/", listener.local_addr().expect("an address"));
+    listener.set_nonblocking(true).expect("a non-blocking socket");
+    let listener = tokio::net::TcpListener::from_std(listener).expect("a runtime");
+    let routes = axum::Router::new().fallback(|_body: axum::body::Bytes| async {});
+    tokio::spawn(async move { axum::serve(listener, routes).await });
+    url
 }
 
 /// One request.
@@ -123,6 +148,12 @@ impl Story {
         Self { folder: folder.to_owned(), lines: lines.collect() }
     }
 
+    /// Forgets the responses about a stored directory, whose times a new recording would wait for in vain.
+    pub fn without_answers(mut self) -> Self {
+        self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
+        self
+    }
+
     /// Asks everything, one after the other.
     pub async fn play(&self, node: &Addresses, names: &mut Names) -> Played {
         let today = jiff::Timestamp::now().to_string();
@@ -172,7 +203,7 @@ impl Story {
             request = request.bearer(token.as_str().expect("a token"));
         }
         for (name, value) in &line.headers {
-            request = request.header(name, value);
+            request = request.header(name, &fill(value, names));
         }
         if !line.file.is_empty() {
             request = request.text(read(&self.folder, &line.file));
@@ -263,6 +294,8 @@ fn blur(answer: &mut Value) {
     match answer {
         Value::Object(fields) => fields.iter_mut().for_each(|(name, value)| match name.as_str() {
             "seq" | "next" if value.is_number() => *value = "~number".into(),
+            // It counts the directory's writes.
+            "contact_stamp" if value.is_string() => *value = "~string".into(),
             _ => blur(value),
         }),
         Value::Array(items) => items.iter_mut().for_each(blur),

@@ -46,7 +46,7 @@ impl Plan {
         self
     }
 
-    /// With the data of the last release, because a new store gets the newest storage level. Its stored
+    /// With the data of release 0.2.0, because a new store gets the newest storage level. Its stored
     /// configuration has the unit `demo`, the service `support`, the agents `ann`, `ben` and `sue`, and [`KEY`].
     pub fn at_level_2(self) -> Self {
         let archive = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/format-2-fd73bb3/data.tar.gz");

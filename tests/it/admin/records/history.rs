@@ -95,8 +95,6 @@ async fn move_release(folder: &Path) {
 
 #[tokio::test]
 async fn the_stores_of_earlier_releases_move() {
-    let released =
-        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released")).expect("a folder");
-    let folders: Vec<_> = released.map(|folder| folder.expect("a folder").path()).collect();
+    let folders = crate::released::below_level_3();
     futures_util::future::join_all(folders.iter().map(|folder| move_release(folder))).await;
 }
