@@ -2,7 +2,8 @@
 //! and by its own clock, so that nothing stays broken; the drill asks them to, holds conversations of its own, and tells. Never needs
 //! a right beyond an admin's, neither on the machines nor at Kubernetes.
 //!
-//! Reading order: `scenario` (what can be done), `nodes` (who is there, and what speaks against it), `round`, `noticed`, `report`.
+//! Reading order: `scenario` (what can be done), `nodes` (who is there, and what speaks against it), `round`, `report`.
+//! The crate `holdfast-pauses` evaluates the rounds.
 
 mod args;
 pub mod canaries;
@@ -10,7 +11,6 @@ mod custom;
 mod flood;
 mod guard;
 mod nodes;
-mod noticed;
 mod report;
 mod round;
 mod scenario;
@@ -20,7 +20,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, Result, ensure};
+use holdfast_pauses::evaluate::Evaluator;
 use holdfast_pauses::history::History;
+use holdfast_pauses::limits::Suite;
 use holdfast_pauses::window::Span;
 
 pub use args::DrillArgs;
@@ -31,8 +33,7 @@ use crate::tools::clock::{Clock, random};
 use crate::tools::load::Playing;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
-use noticed::{Noticed, judge};
-use report::Report;
+use report::{Measured, Report};
 use round::{Round, now};
 use scenario::Scenario;
 
@@ -185,12 +186,14 @@ impl DrillArgs {
         } else {
             Vec::new()
         };
-        let rounds: Vec<Noticed> = rounds.iter().map(|round| Noticed::of(round, history, &homes)).collect();
-        let of = |scenario: &Scenario| -> Vec<Noticed> {
-            rounds.iter().filter(|noticed| noticed.round.scenario == *scenario).cloned().collect()
-        };
-        let findings =
-            self.scenarios.iter().flat_map(|scenario| judge(*scenario, &of(scenario), self.most)).collect();
+        let rounds: Vec<_> = rounds.into_iter().map(|round| Measured::of(round, history, &homes)).collect();
+        let evaluator = Evaluator { pause_limit: self.most, ..Evaluator::new(Suite::Operator) };
+        let mut findings = Vec::new();
+        for scenario in &self.scenarios {
+            let own = rounds.iter().filter(|measured| measured.round.scenario == *scenario);
+            let impacts: Vec<_> = own.map(|measured| &measured.impact).collect();
+            findings.extend(evaluator.evaluate(&scenario.name(), &impacts)?);
+        }
         judged.findings.iter().for_each(|finding| println!("{finding}"));
         let verdict = Some((judged.verdict.is_ok(), judged.verdict.to_string()));
         let report = Report { began, rounds, findings, verdict, broken };

@@ -1,4 +1,4 @@
-//! What a drill does to a cluster, and what people may notice of it. Never does it.
+//! The scenarios of `holdfast drill` and their faults. Their limits are in `holdfast_pauses::limits`.
 
 use std::time::Duration;
 
@@ -55,17 +55,6 @@ pub enum Whom {
     All,
     /// All, one after the other.
     Each,
-}
-
-/// What people may notice, milliseconds beyond a quiet window.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Bounds {
-    /// 99 of 100 conversations that a victim owned, or whose customer was connected to it, pause no longer.
-    pub hit: Option<f64>,
-    /// 99 of 100 others.
-    pub others: Option<f64>,
-    /// Whether no request may fail, not even for now.
-    pub no_failure: bool,
 }
 
 /// By how much the store is slower, milliseconds.
@@ -159,32 +148,20 @@ impl Scenario {
     pub fn refuses(self) -> bool {
         self == Self::FullStore
     }
-
-    /// What was promised of it; `suspected` is the silence after which nodes suspect one, milliseconds.
-    #[must_use]
-    pub fn bounds(self, suspected: f64) -> Bounds {
-        let none = Bounds { hit: None, others: None, no_failure: false };
-        let lasts = self.lasts().as_secs_f64() * 1e3;
-        let hit = |most| Bounds { hit: Some(most), ..none };
-        match self {
-            Self::Noop | Self::Custom => none,
-            Self::Kill => hit(500.0),
-            Self::KillLeader | Self::KillTwo => hit(900.0),
-            // Whose own node is silent has to find that out, and goes elsewhere.
-            Self::Freeze | Self::CutPeers | Self::CutStore => {
-                Bounds { others: Some(suspected + 500.0), ..hit(5_000.0) }
-            }
-            Self::SlowStore => hit(10.0 * SLOW as f64),
-            Self::FullStore => hit(lasts + 1_500.0),
-            Self::Clock | Self::Flood => Bounds { others: Some(50.0), ..hit(50.0) },
-            Self::Drain | Self::Rolling => Bounds { hit: Some(50.0), others: Some(50.0), no_failure: true },
-        }
-    }
 }
 
 #[cfg(test)]
 mod tests {
+    use holdfast_pauses::limits::{Suite, checks};
+
     use super::*;
+
+    #[test]
+    fn every_scenario_is_in_the_table_of_limits() {
+        for scenario in Scenario::value_variants() {
+            assert!(checks(Suite::Operator, &scenario.name()).is_some(), "{scenario:?}");
+        }
+    }
 
     #[test]
     fn every_scenario_says_what_it_does_and_to_whom() {

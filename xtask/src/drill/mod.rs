@@ -1,5 +1,5 @@
-//! `cargo xtask drill`: breaks a cluster of its own round by round while people chat, and measures what they notice. Judges
-//! times and failures; whether every message is there is the verdict of `holdfast load`, which must be ok.
+//! `cargo xtask drill`: injects faults into its own cluster while clients chat. The crate `holdfast-pauses`
+//! evaluates pauses and failures, as it does for `holdfast drill`, and `holdfast load` verifies the messages.
 
 mod address;
 mod channels;
@@ -27,7 +27,7 @@ use crate::bench::report::{Bound, Report};
 use crate::cluster::Program;
 use crate::step;
 use play::People;
-use report::{chart, evaluate, table};
+use report::{chart, figures, table};
 use scenario::Scenario;
 use stage::{Played, Stage};
 
@@ -158,7 +158,7 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
         eprintln!("=== {}", stage.ground.name());
         let played = stage.play(args, (&binary, next.as_deref()));
         let played = played.with_context(|| format!("in cluster setup {}", stage.ground.name()))?;
-        tell(&mut report, &stage, &played);
+        tell(&mut report, &stage, &played)?;
         chart::write(&stage.folder().join("takeover.svg"), &played)?;
         all.push(played);
     }
@@ -172,7 +172,7 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
 }
 
 /// Adds what was seen on one stage.
-fn tell(report: &mut Report, stage: &Stage, played: &Played) {
+fn tell(report: &mut Report, stage: &Stage, played: &Played) -> anyhow::Result<()> {
     let ground = stage.ground.name();
     if let Some(error) = &played.broken {
         report.note(format!("ABORTED: {ground}: {error:#}"));
@@ -185,8 +185,9 @@ fn tell(report: &mut Report, stage: &Stage, played: &Played) {
     for scenario in &stage.scenarios {
         let of = played.analyses.iter().filter(|analysis| analysis.round.scenario == *scenario);
         let of: Vec<_> = of.cloned().collect();
-        evaluate::add_scenario(report, *scenario, (&of, played.servers));
+        figures::add_scenario(report, *scenario, (&of, played.servers))?;
     }
     let whole = f64::from(u8::from(played.broken.is_none()));
     report.bounded(format!("{ground}: all rounds completed"), whole, ("", Bound::Least(1.0)));
+    Ok(())
 }

@@ -17,6 +17,9 @@ const DURATION: &str = "86400";
 /// Longest wait for the first acknowledgements, and for transcripts and verdict at the end.
 const PATIENCE: Duration = Duration::from_secs(300);
 
+/// The file with the progress lines, beside the history.
+const PROGRESS: &str = "load.log";
+
 /// Lines of what a broken run found that are shown.
 const SHOWN: usize = 80;
 
@@ -102,7 +105,7 @@ impl Play {
 
     /// Starts one that [`load`] has begun and somebody has told what is said.
     pub fn of(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
-        let (said, progress) = (history.with_file_name("load.out"), history.with_file_name("load.log"));
+        let (said, progress) = (history.with_file_name("load.out"), history.with_file_name(PROGRESS));
         eprintln!("    progress: {}", progress.display());
         load.arg("--history").arg(history);
         load.stdin(Stdio::null()).stdout(File::create(&said)?).stderr(File::create(&progress)?);
@@ -133,6 +136,22 @@ impl Play {
         }
         eprintln!("    {sessions} customers connected after {:.0} s", began.elapsed().as_secs_f64());
         Ok(())
+    }
+
+    /// The second connections that clients have opened so far, from the next progress line. `None` if this
+    /// release does not report them.
+    pub fn second_connections(&mut self) -> anyhow::Result<Option<usize>> {
+        let (began, path) = (now(), self.history.with_file_name(PROGRESS));
+        let known = std::fs::read_to_string(&path)?.rfind('\n').map_or(0, |end| end + 1);
+        loop {
+            self.wait(Duration::from_millis(200))?;
+            let text = std::fs::read_to_string(&path)?;
+            let mut lines = text[known..].split_inclusive('\n');
+            if let Some(line) = lines.find(|line| line.contains(" reconnects") && line.ends_with('\n')) {
+                return Ok(parse_second_connections(line));
+            }
+            ensure!(began.elapsed() < PATIENCE, "the load run has shown no progress for {PATIENCE:?}");
+        }
     }
 
     /// Fails when it has ended.
@@ -205,5 +224,21 @@ impl Drop for Play {
             let _ = self.process.kill();
             let _ = self.process.wait();
         }
+    }
+}
+
+fn parse_second_connections(progress: &str) -> Option<usize> {
+    progress.split_once(" second connections")?.0.rsplit(' ').next()?.parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn second_connections_are_read_from_a_progress_line() {
+        let line = "0/200 conversations  900 acknowledged, 100/s, 2 retried, 3 reconnects";
+        assert_eq!(parse_second_connections(&format!("{line}, 14 second connections\n")), Some(14));
+        assert_eq!(parse_second_connections(line), None);
     }
 }

@@ -1,4 +1,4 @@
-//! What is done to a cluster, and what people may notice of it. Never does it.
+//! The scenarios of the takeover drill. Their limits are in `holdfast_pauses::limits`.
 
 use std::time::Duration;
 
@@ -95,23 +95,6 @@ impl Ground {
     }
 }
 
-/// What people may notice.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Bounds {
-    /// Half of the sessions pause no longer, milliseconds.
-    pub p50: Option<f64>,
-    /// 99 of 100 sessions pause no longer, milliseconds; after a stop that long beyond what it takes to suspect a node.
-    pub p99: Option<f64>,
-    /// The same for sessions whose own node was stopped: their clients have to find out for themselves.
-    pub edge_p99: Option<f64>,
-    /// The same for sessions that have nothing to do with a node that was killed; none of their requests may fail then.
-    pub others_p99: Option<f64>,
-    /// Whether no request may fail.
-    pub no_failure: bool,
-    /// Whether no node may be deposed.
-    pub no_deposition: bool,
-}
-
 impl Scenario {
     /// Its name, as on the command line.
     pub fn name(self) -> String {
@@ -140,9 +123,9 @@ impl Scenario {
         matches!(self, Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut)
     }
 
-    /// Whether a node is silent in it, so that its peers have to suspect it first.
-    pub fn is_silent(self) -> bool {
-        matches!(self, Self::Stop | Self::ZoneStop | Self::CutPeers | Self::CutStore)
+    /// Whether it only slows the cluster down, so that clients should keep their connections.
+    pub fn is_slowdown(self) -> bool {
+        matches!(self, Self::Busy | Self::StoreHangs)
     }
 
     /// The fewest nodes that it makes sense with.
@@ -171,38 +154,6 @@ impl Scenario {
             _ => window,
         }
     }
-
-    /// What was promised of it.
-    pub fn bounds(self) -> Bounds {
-        let none = Bounds {
-            p50: None,
-            p99: None,
-            edge_p99: None,
-            others_p99: None,
-            no_failure: false,
-            no_deposition: false,
-        };
-        match self {
-            Self::KillFollower | Self::ZoneKill => Bounds { p50: Some(100.0), p99: Some(500.0), ..none },
-            Self::KillLeader => Bounds { p99: Some(900.0), others_p99: Some(50.0), ..none },
-            Self::Stop | Self::ZoneStop | Self::CutPeers | Self::CutStore => {
-                Bounds { p99: Some(500.0), edge_p99: Some(5_000.0), ..none }
-            }
-            Self::Rolling | Self::Upgrade | Self::AddRemove => {
-                Bounds { p99: Some(50.0), no_failure: true, no_deposition: true, ..none }
-            }
-            Self::AddressOwner | Self::Crowd => Bounds { p99: Some(1_000.0), ..none },
-            Self::AddressEdge => Bounds { edge_p99: Some(2_000.0), ..none },
-            Self::AddressEdgeStop | Self::AddressEdgeCut => Bounds { edge_p99: Some(5_000.0), ..none },
-            Self::Busy | Self::StoreHangs => Bounds { no_deposition: true, ..none },
-            Self::TwoInARow
-            | Self::RestartAll
-            | Self::Silent
-            | Self::Wiped
-            | Self::Poison
-            | Self::FullLoad => none,
-        }
-    }
 }
 
 /// How long a node is stopped or cut off.
@@ -212,7 +163,18 @@ pub const BETWEEN: Duration = Duration::from_millis(50);
 
 #[cfg(test)]
 mod tests {
+    use holdfast_pauses::limits::{Check, Suite, checks};
+
     use super::*;
+
+    #[test]
+    fn every_scenario_has_limits_and_counts_second_connections_if_they_are_limited() {
+        for scenario in Scenario::value_variants() {
+            let checks = checks(Suite::Takeover, &scenario.name()).unwrap();
+            let is_limited = checks.iter().any(|check| matches!(check, Check::SecondConnections(_)));
+            assert_eq!(is_limited, scenario.is_slowdown(), "{scenario:?}");
+        }
+    }
 
     #[test]
     fn names_are_those_of_the_command_line() {

@@ -7,11 +7,46 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, Result};
+use holdfast_pauses::evaluate::Finding;
 use holdfast_pauses::history::History;
+use holdfast_pauses::impact::{Fault, Group, Impact, Victims};
 use holdfast_pauses::window::Percentiles;
 use serde_json::{Value, json};
 
-use super::noticed::{Finding, Noticed};
+use super::round::Round;
+
+/// A round and its impact on the canaries.
+#[derive(Debug)]
+pub struct Measured {
+    pub round: Round,
+    pub impact: Impact,
+}
+
+impl Measured {
+    /// `homes` are the nodes that customers are assigned to in turn.
+    #[must_use]
+    pub fn of(round: Round, history: &History, homes: &[String]) -> Self {
+        let fault = Fault {
+            baseline: round.quiet,
+            window: round.fault,
+            victims: Victims::new(&round.victims, &round.owners, homes),
+            heartbeat_timeout_ms: round.suspected,
+            ..Fault::default()
+        };
+        Self { round, impact: Impact::of(fault, history) }
+    }
+
+    /// The pauses of the baseline, of the affected conversations and of the others.
+    fn pauses(&self) -> [Percentiles; 3] {
+        let Self { impact, .. } = self;
+        let baseline = Percentiles::of(impact.baseline.iter().copied());
+        [baseline, impact.percentiles(Group::Affected), impact.percentiles(Group::Unaffected)]
+    }
+
+    fn failed_requests(&self) -> usize {
+        self.impact.failures(Group::All).count()
+    }
+}
 
 /// Everything that a drill has found.
 #[derive(Debug, Default)]
@@ -19,7 +54,7 @@ pub struct Report {
     /// When it began, as RFC 3339.
     pub began: String,
     /// All rounds.
-    pub rounds: Vec<Noticed>,
+    pub rounds: Vec<Measured>,
     /// What was promised, and what became of it.
     pub findings: Vec<Finding>,
     /// Whether every message is there, once and in order, and the words for it.
@@ -84,31 +119,29 @@ impl Report {
     }
 }
 
-fn round(noticed: &Noticed) -> Value {
-    let round = &noticed.round;
-    let spread = |values: &[f64]| {
-        let spread = Percentiles::of(values.iter().copied());
-        json!({ "conversations": spread.count, "p50": spread.p50, "p99": spread.p99, "max": spread.max })
-    };
+fn round(measured: &Measured) -> Value {
+    let round = &measured.round;
+    let [quiet, hit, others] = measured.pauses().map(
+        |Percentiles { count, p50, p99, max }| json!({ "conversations": count, "p50": p50, "p99": p99, "max": max }),
+    );
     json!({
         "scenario": round.scenario.name(), "number": round.number, "victims": round.victims,
-        "began_unix_us": round.fault.from, "settled_ms": after(noticed),
+        "began_unix_us": round.fault.from, "settled_ms": after(measured),
         "steps_ms": round.steps.iter().cloned().collect::<std::collections::BTreeMap<_, _>>(),
-        "pause_ms": { "quiet": spread(&noticed.quiet), "hit": spread(&noticed.hit), "others": spread(&noticed.others) },
-        "failed_requests": noticed.failed,
+        "pause_ms": { "quiet": quiet, "hit": hit, "others": others },
+        "failed_requests": measured.failed_requests(),
     })
 }
 
 /// Milliseconds until all was well again.
-fn after(noticed: &Noticed) -> f64 {
-    noticed.round.settled.saturating_sub(noticed.round.fault.from) as f64 / 1e3
+fn after(measured: &Measured) -> f64 {
+    measured.round.settled.saturating_sub(measured.round.fault.from) as f64 / 1e3
 }
 
 #[cfg(test)]
 mod tests {
     use holdfast_pauses::window::{Message, Span};
 
-    use super::super::round::Round;
     use super::super::scenario::Scenario;
     use super::*;
 
@@ -117,21 +150,26 @@ mod tests {
             scenario: Scenario::Kill,
             number: 1,
             victims: vec!["n<2>".into()],
-            quiet: Span { from: 0, to: 1 },
+            quiet: Span { from: 0, to: 1_000_000 },
             fault: Span { from: 1_000_000, to: 2_000_000 },
             settled: 4_500_000,
             owners: Vec::new(),
             suspected: 0.0,
             steps: vec![("found".into(), 3.0), ("deposed".into(), 9.0)],
         };
-        let pauses = |pause| vec![pause];
-        let rounds = vec![Noticed {
-            round,
-            quiet: pauses(4.0),
-            hit: pauses(120.0),
-            others: pauses(f64::INFINITY),
-            failed: 2,
-        }];
+        let message = |session, scheduled, acknowledged| Message {
+            session,
+            scheduled,
+            first_sent: scheduled,
+            acknowledged,
+        };
+        let messages = vec![
+            message(1, 0, Some(4_000)),
+            message(1, 1_000_000, Some(1_120_000)),
+            message(2, 1_000_000, None),
+        ];
+        let history = History { messages, ..History::default() };
+        let rounds = vec![Measured::of(round, &history, &["n<2>".into(), "n3".into()])];
         let finding = Finding { what: "kill: pause".into(), found: 120.0, most: 504.0, unit: "ms" };
         let verdict = Some((true, "verdict: ok typed=9".into()));
         Report {

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use holdfast_pauses::chart::{Mark, escape, render};
 use holdfast_pauses::history::History;
-use holdfast_pauses::window::{Percentiles, Span};
+use holdfast_pauses::window::Span;
 
 use super::{Report, after};
 
@@ -27,7 +27,7 @@ pub fn page(report: &Report, history: &History) -> String {
         let _ = writeln!(page, "<p>{}</p>", escape(words));
     }
     promises(&mut page, report);
-    let marks: Vec<Mark> = report.rounds.iter().map(|noticed| mark(&noticed.round)).collect();
+    let marks: Vec<Mark> = report.rounds.iter().map(|measured| mark(&measured.round)).collect();
     let picture = render(
         "pause of each message over time; red: from the fault until full recovery",
         &history.messages,
@@ -64,8 +64,8 @@ fn rounds(page: &mut String, report: &Report) {
         "<table><tr><th>scenario<th>node<th>baseline ms<th>affected ms<th>others ms<th>failed \
          requests<th>recovery ms<th>failover phases on the slowest node, ms\n",
     );
-    for noticed in &report.rounds {
-        let round = &noticed.round;
+    for measured in &report.rounds {
+        let (round, [baseline, affected, others]) = (&measured.round, measured.pauses());
         let steps: Vec<String> = round.steps.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
         let _ = writeln!(
             page,
@@ -73,11 +73,11 @@ fn rounds(page: &mut String, report: &Report) {
             round.scenario.name(),
             round.number,
             escape(&round.victims.join(", ")),
-            Percentiles::of(noticed.quiet.iter().copied()),
-            Percentiles::of(noticed.hit.iter().copied()),
-            Percentiles::of(noticed.others.iter().copied()),
-            noticed.failed,
-            after(noticed),
+            baseline,
+            affected,
+            others,
+            measured.failed_requests(),
+            after(measured),
             escape(&steps.join(" · "))
         );
     }

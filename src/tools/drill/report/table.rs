@@ -2,10 +2,9 @@
 
 use std::fmt::Write as _;
 
-use holdfast_pauses::window::Percentiles;
+use holdfast_pauses::evaluate::Finding;
 
-use super::{Report, after};
-use crate::tools::drill::noticed::{Finding, Noticed};
+use super::{Measured, Report, after};
 
 /// A line for each round.
 pub fn rounds(report: &Report) -> String {
@@ -41,19 +40,19 @@ pub fn summary(report: &Report) -> String {
     text
 }
 
-fn line(text: &mut String, noticed: &Noticed) {
-    let round = &noticed.round;
+fn line(text: &mut String, measured: &Measured) {
+    let (round, [baseline, affected, others]) = (&measured.round, measured.pauses());
     let _ = writeln!(
         text,
         "{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>11.0}",
         round.scenario.name(),
         round.number,
         round.victims.join(","),
-        Percentiles::of(noticed.quiet.iter().copied()),
-        Percentiles::of(noticed.hit.iter().copied()),
-        Percentiles::of(noticed.others.iter().copied()),
-        noticed.failed,
-        after(noticed),
+        baseline,
+        affected,
+        others,
+        measured.failed_requests(),
+        after(measured),
     );
     let steps: Vec<String> = round.steps.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
     if !steps.is_empty() {

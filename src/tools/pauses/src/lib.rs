@@ -1,6 +1,15 @@
-//! Failover pauses: the time from a message's scheduled send to its acknowledgement, computed from the
-//! history that `holdfast load` writes. A crate of its own, because `holdfast drill` and xtask share it.
+//! The evaluator of all failover drills: `holdfast drill`, `cargo xtask drill takeover` and `cargo xtask k8s
+//! test`. They inject faults and record when; this crate decides whether the limits were met.
+//!
+//! A pause is the time from a message's scheduled send to its acknowledgement. [`history`] reads the messages
+//! that `holdfast load` recorded, [`impact`] attributes their pauses to a fault, [`limits`] is the table of
+//! limits, and [`evaluate`] compares the two.
 
 pub mod chart;
+pub mod evaluate;
 pub mod history;
+pub mod impact;
+pub mod limits;
+#[cfg(test)]
+mod tests;
 pub mod window;

@@ -7,7 +7,7 @@ use std::fmt;
 pub type UnixMicros = u64;
 
 /// A half-open time interval.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Span {
     pub from: UnixMicros,
     pub to: UnixMicros,

@@ -31,6 +31,11 @@ impl Owners {
         Ok(Self(owners))
     }
 
+    /// The owner of each shard.
+    pub fn all(&self) -> &[Option<u8>] {
+        &self.0
+    }
+
     pub fn owner(&self, shard: usize) -> Option<u8> {
         self.0.get(shard).copied().flatten()
     }

@@ -2,6 +2,6 @@
 
 pub mod analysis;
 pub mod chart;
-pub mod evaluate;
+pub mod figures;
 mod long_pauses;
 pub mod table;

@@ -1,7 +1,9 @@
 //! The figures of each round, as a text table and as JSON.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use holdfast_pauses::impact::{Group, pooled_baseline};
 use serde_json::{Value, json};
 
 use super::analysis::RoundAnalysis;
@@ -27,7 +29,7 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
         "settled"
     );
     for analysis in rounds {
-        let round = &analysis.round;
+        let RoundAnalysis { round, impact, .. } = analysis;
         let victims: Vec<String> = round.victims.iter().map(u8::to_string).collect();
         let number = |value: Option<f64>| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.0}"));
         // Writing to a `String` cannot fail.
@@ -37,11 +39,11 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
             round.scenario.name(),
             round.number,
             victims.join(","),
-            Percentiles::of(analysis.baseline.iter().copied()),
-            Percentiles::of(analysis.roles.owner.iter().copied()),
-            Percentiles::of(analysis.roles.edge.iter().copied()),
-            Percentiles::of(analysis.roles.others.iter().copied()),
-            analysis.failed(),
+            pooled_baseline(&[impact]),
+            impact.percentiles(Group::OwnerFailed),
+            impact.percentiles(Group::ClientNodeFailed),
+            impact.percentiles(Group::Unaffected),
+            impact.failures(Group::All).count(),
             number(analysis.proposed.as_ref().map(|(at, _)| *at)),
             number(analysis.since_fault(round.map_changed)),
             number(analysis.delayed_acks.map(|(first, _)| first)),
@@ -64,22 +66,22 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
 
 /// An array with one object per round. Infinite values become `null`.
 pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
-    let percentiles = |values: &[f64]| {
-        let Percentiles { count, p50, p99, max } = Percentiles::of(values.iter().copied());
-        json!({ "sessions": count, "p50": p50, "p99": p99, "max": max })
-    };
+    let percentiles = |Percentiles { count, p50, p99, max }| json!({ "sessions": count, "p50": p50, "p99": p99, "max": max });
     let round_json = |analysis: &RoundAnalysis| {
-        let round = &analysis.round;
-        let failures = analysis.failures.iter().map(|(why, count)| json!({ "why": why, "count": count }));
+        let RoundAnalysis { round, impact, .. } = analysis;
+        let pauses = |group| percentiles(impact.percentiles(group));
+        let mut failures = BTreeMap::<&str, usize>::new();
+        impact.failures(Group::All).for_each(|reason| *failures.entry(reason).or_default() += 1);
+        let failures = failures.iter().map(|(why, count)| json!({ "why": why, "count": count }));
         json!({
             "scenario": round.scenario.name(), "number": round.number, "victims": round.victims,
             "at_unix_us": round.fault.from, "window_us": round.fault.to - round.fault.from,
-            "its_sessions_ms": percentiles(&analysis.affected),
-            "other_sessions_ms": percentiles(&analysis.others),
-            "failed_of_others": analysis.failed_of_others, "first_taken_ms": analysis.first_moved_ack,
-            "quiet_ms": percentiles(&analysis.baseline), "pause_ms": percentiles(&analysis.pauses),
-            "kept_connection_ms": percentiles(&analysis.kept_connection),
-            "connected_again_ms": percentiles(&analysis.reconnected),
+            "its_sessions_ms": pauses(Group::Disrupted),
+            "other_sessions_ms": pauses(Group::Undisrupted),
+            "failed_of_others": impact.failures(Group::Undisrupted).count(), "first_taken_ms": analysis.first_moved_ack,
+            "quiet_ms": percentiles(pooled_baseline(&[impact])), "pause_ms": pauses(Group::All),
+            "kept_connection_ms": pauses(Group::KeptConnection),
+            "connected_again_ms": pauses(Group::Reconnected),
             "failures": failures.collect::<Vec<_>>(),
             "proposed_ms": analysis.proposed.as_ref().map(|(at, _)| at),
             "proposed_why": analysis.proposed.as_ref().map(|(_, reason)| reason),
@@ -88,10 +90,11 @@ pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
             "workers_ms": analysis.since_fault(round.served),
             "last_held_up_ms": analysis.delayed_acks.map(|(_, last)| last),
             "settled_ms": analysis.since_fault(Some(round.settled)), "rejoined_ms": analysis.rejoined,
-            "depositions": analysis.evictions, "suspect_after_ms": round.suspect_after,
+            "reconnections": impact.reconnections, "second_connections": round.second_connections,
+            "depositions": impact.fault.evictions, "suspect_after_ms": round.suspect_after,
             "by_role_ms": {
-                "owner": percentiles(&analysis.roles.owner), "edge": percentiles(&analysis.roles.edge),
-                "others": percentiles(&analysis.roles.others),
+                "owner": pauses(Group::OwnerFailed), "edge": pauses(Group::ClientNodeFailed),
+                "others": pauses(Group::Unaffected),
             },
             "facts": round.facts.iter().map(|fact| json!({ "name": fact.name, "value": fact.value, "unit": fact.unit })).collect::<Vec<_>>(),
             "phases": round.phases,

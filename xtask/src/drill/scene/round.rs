@@ -43,6 +43,8 @@ pub struct Round {
     pub settled: UnixMicros,
     /// The silence after which a node is suspected, milliseconds.
     pub suspect_after: f64,
+    /// Second connections that clients opened during it, if they were counted.
+    pub second_connections: Option<usize>,
     /// Sums of phases of takeovers during it, by label, if nodes measure them: seconds and count.
     pub phases: Vec<(String, f64)>,
     /// What else was looked at.
@@ -68,21 +70,10 @@ impl Round {
             served: None,
             settled: at,
             suspect_after: 0.0,
+            second_connections: None,
             phases: Vec::new(),
             facts: Vec::new(),
         }
-    }
-
-    /// Whether the quiet window is its own, so that it counts once among those of several rounds.
-    pub fn has_quiet(&self) -> bool {
-        self.quiet.to == self.fault.from
-    }
-
-    /// Whether the client of a session, which count from 1, was at a victim when it began.
-    pub fn has_client_at_victim(&self, session: u32) -> bool {
-        let place = session.checked_sub(1).and_then(|place| usize::try_from(place).ok());
-        let home = place.and_then(|place| self.homes.get(place % self.homes.len().max(1)));
-        home.is_some_and(|home| self.victims.contains(home))
     }
 
     /// Keeps something that was looked at.

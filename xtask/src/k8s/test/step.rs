@@ -1,4 +1,5 @@
-//! What is done to the release while people chat, and what was promised of it. Each ends when all is well again.
+//! The steps that run while clients chat. Each ends with full recovery. Their limits are in
+//! `holdfast_pauses::limits`.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -57,28 +58,19 @@ pub enum Step {
     HangStore,
 }
 
-/// What was promised of a step.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Promise {
-    /// No request fails.
-    Silence,
-    /// The longest pause from a send to the other side's screen at the 99th percentile, milliseconds: of those who kept their
-    /// connection, and of those who lost it.
-    Pauses(f64, f64),
-    /// Nothing but that no message is lost.
-    Nothing,
-}
-
 impl Step {
-    /// What was promised of it.
-    pub fn promise(self) -> Promise {
-        match self {
-            Self::KillLeader | Self::KillEdge => Promise::Pauses(1_000.0, 2_000.0),
-            // The drills kill, freeze and cut off, too.
-            Self::Freeze | Self::Cut | Self::PowerOff | Self::Drills => Promise::Pauses(5_000.0, 5_000.0),
-            Self::HangStore => Promise::Nothing,
-            _ => Promise::Silence,
-        }
+    /// Whether it is orderly work, in which a leader hands over instead of failing.
+    pub fn is_planned(self) -> bool {
+        !matches!(
+            self,
+            Self::KillLeader
+                | Self::KillEdge
+                | Self::Freeze
+                | Self::Cut
+                | Self::PowerOff
+                | Self::Drills
+                | Self::HangStore
+        )
     }
 
     /// The alerts that fire because of it.

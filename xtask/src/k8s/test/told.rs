@@ -1,14 +1,18 @@
 //! What people noticed of each step: figures with their bounds, and a picture. Never touches the cluster.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use holdfast_pauses::evaluate::Evaluator;
+use holdfast_pauses::impact::{Fault, Group, Impact};
+use holdfast_pauses::limits::Suite;
+
 use super::alerts::Watched;
-use super::step::{NODES, Promise, Step};
+use super::step::{NODES, Step};
 use crate::bench::report::{Bound, Report};
 use crate::drill::observe::history::History;
-use crate::drill::observe::window::{Percentiles, Span, fault_pauses};
+use crate::drill::observe::window::{Percentiles, Span};
 use crate::drill::report::chart::{self, Mark};
+use crate::drill::report::figures::add_findings;
 
 /// A step that was done.
 #[derive(Debug, Clone)]
@@ -28,52 +32,35 @@ impl Done {
     }
 
     /// Adds what people noticed.
-    fn tell(&self, report: &mut Report, (history, is_quick): (&History, bool)) {
+    fn tell(&self, report: &mut Report, (history, is_quick): (&History, bool)) -> anyhow::Result<()> {
         let name = self.name();
-        let pauses = fault_pauses(&history.messages, self.span);
-        let again: BTreeSet<u32> = history
-            .reconnections
-            .iter()
-            .filter(|(_, at)| self.span.contains(*at))
-            .map(|(session, _)| *session)
-            .collect();
-        let (lost, kept): (BTreeMap<u32, f64>, BTreeMap<u32, f64>) =
-            pauses.into_iter().partition(|(session, _)| again.contains(session));
-        let promise = self.step.promise();
-        let bounds = match promise {
-            Promise::Pauses(kept, lost) => Some((kept, lost)),
-            _ => None,
-        };
-        let most = |bound: Option<f64>| bound.filter(|_| is_quick).map_or(Bound::None, Bound::Most);
-        let who = [
-            ("kept their connection", kept, bounds.map(|bounds| bounds.0)),
-            ("reconnected", lost, bounds.map(|bounds| bounds.1)),
-        ];
-        report.figure(
-            format!("{name}: time to full recovery"),
-            (self.span.to - self.span.from) as f64 / 1e6,
-            "s",
-        );
-        for (who, pauses, bound) in who.into_iter().filter(|(_, pauses, _)| !pauses.is_empty()) {
-            let spread = Percentiles::of(pauses.into_values());
-            report.figure(
-                format!("{name}: {} clients that {who}, median pause", spread.count),
-                spread.p50,
-                "ms",
-            );
-            report.bounded(format!("{name}: clients that {who}, p99 pause"), spread.p99, ("ms", most(bound)));
+        let impact = Impact::of(Fault { window: self.span, ..Fault::default() }, history);
+        let mut findings = Evaluator::new(Suite::Kubernetes).evaluate(&name, &[&impact])?;
+        findings.retain(|finding| is_quick || finding.unit != "ms");
+        let has_pause_limits = findings.iter().any(|finding| finding.unit == "ms");
+        add_findings(report, findings);
+        let seconds = (self.span.to - self.span.from) as f64 / 1e6;
+        report.figure(format!("{name}: time to full recovery"), seconds, "s");
+        for group in [Group::KeptConnection, Group::Reconnected] {
+            let Percentiles { count, p50, p99, .. } = impact.percentiles(group);
+            if count > 0 {
+                report.figure(format!("{name}: median pause of {count} {}", group.label()), p50, "ms");
+            }
+            if count > 0 && !has_pause_limits {
+                report.headline(format!("{name}: p99 pause of {count} {}", group.label()), p99, "ms");
+            }
         }
-        let failed = history.failures.iter().filter(|failure| self.span.contains(failure.at)).count() as f64;
-        let none = if promise == Promise::Silence { Bound::Most(0.0) } else { Bound::None };
-        report.bounded(format!("{name}: failed requests"), failed, ("", none));
+        let failed = impact.failures(Group::All).count() as f64;
+        report.figure(format!("{name}: failed requests, total"), failed, "");
         if let Some(Watched { elections, wrong_alerts: wrong }) = &self.watched {
             // Each node may hand on the lead once; where one loses it, a vote may be split.
-            let each = if promise == Promise::Silence { 1.0 } else { 2.0 };
+            let each = if self.step.is_planned() { 1.0 } else { 2.0 };
             let most = Bound::Most(each * NODES as f64);
             report.bounded(format!("{name}: elections"), *elections, ("", most));
             let words = format!("{name}: unexpected or missing alerts: {}", wrong.join(", "));
             report.bounded(words.trim_end_matches([':', ' ']), wrong.len() as f64, ("", Bound::Most(0.0)));
         }
+        Ok(())
     }
 }
 
@@ -82,8 +69,25 @@ pub fn tell(report: &mut Report, done: &[Done], (folder, is_quick): (&Path, bool
     let mut history = History::read(&folder.join("history.jsonl"))?;
     history.use_delivery_times();
     for done in done {
-        done.tell(report, (&history, is_quick));
+        done.tell(report, (&history, is_quick))?;
     }
     let marks: Vec<_> = done.iter().map(|done| Mark { span: done.span, label: done.name() }).collect();
     chart::save(&folder.join("k8s.svg"), &history.messages, &marks)
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::ValueEnum as _;
+    use holdfast_pauses::limits::{Check, checks};
+
+    use super::*;
+
+    #[test]
+    fn every_step_has_limits_and_a_planned_one_allows_no_failed_request() {
+        for step in Step::value_variants() {
+            let done = Done { step: *step, span: Span::default(), watched: None };
+            let checks = checks(Suite::Kubernetes, &done.name()).unwrap();
+            assert_eq!(checks.contains(&Check::NoFailure(Group::All)), step.is_planned(), "{step:?}");
+        }
+    }
 }
