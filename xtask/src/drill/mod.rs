@@ -64,6 +64,9 @@ longest pause in the window. All figures are in takeover.json and rounds.json in
 setup has a subdirectory with a chart (takeover.svg), the history and the node logs. To use an existing
 Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a limit is missed or the verdict is not ok.
 
+During each fault, every node also owns a bot flow, a parked chat and a channel conversation, which are verified
+afterwards. Channels need the provider simulator beside --binary; the summary names what was skipped.
+
 Examples:
   cargo xtask drill takeover
   cargo xtask drill takeover --scenario rolling,add-remove --rounds 3
@@ -177,6 +180,7 @@ fn tell(report: &mut Report, stage: &Stage, played: &Played) -> anyhow::Result<(
     if let Some(error) = &played.broken {
         report.note(format!("ABORTED: {ground}: {error:#}"));
     }
+    played.skipped.iter().for_each(|skipped| report.note(format!("{ground}: {skipped}")));
     if let Some((is_ok, words)) = &played.verdict {
         report.note(format!("{ground}: {words}"));
         let is_ok = f64::from(u8::from(*is_ok));

@@ -15,6 +15,7 @@ use super::report::analysis::RoundAnalysis;
 use super::scenario::{Ground, Scenario};
 use super::scene::clock::{micros, unix};
 use super::scene::round::Round;
+use super::scene::side::Side;
 use super::scene::{Scene, growth};
 use super::{Takeover, folder, silent};
 use crate::cassandra::{self, Cluster as Servers, ClusterLayout, Compilers, Settings, VARIABLE, Version};
@@ -52,6 +53,8 @@ pub struct Played {
     pub servers: u8,
     /// Whether the verdict of the load was ok, and its words; nothing where nobody sends.
     pub verdict: Option<(bool, String)>,
+    /// The side traffic that was skipped, and why.
+    pub skipped: Vec<String>,
     /// What ended it early.
     pub broken: Option<anyhow::Error>,
 }
@@ -83,14 +86,17 @@ impl Stage {
         let mut plan = self.plan(args, (binary.to_owned(), store))?;
         plan.apart = matches!(self.ground, Ground::Cuts | Ground::Address);
         let cuts = plan.apart.then(|| Cuts::begin(&plan)).transpose()?;
-        let (guard, key) = self.settle(plan, people)?;
+        let history = folder.join("history.jsonl");
         if self.ground == Ground::Silence {
+            let (guard, key) = self.settle(plan, people, "")?;
             return Ok(silence(args, (&guard.0, &key)));
         }
-        let history = folder.join("history.jsonl");
         if self.ground == Ground::Load {
+            let (guard, _) = self.settle(plan, people, "")?;
             return Ok(load(args, &guard.0, (people, &history)));
         }
+        let side = Side::start(&args.program, binary, &folder)?;
+        let (guard, key) = self.settle(plan, people, &side.configuration)?;
         let servers = servers.as_deref().cloned();
         ensure!(
             servers.is_some() || self.ground != Ground::Zone,
@@ -114,7 +120,7 @@ impl Stage {
             quiet: None,
         };
         let sampler = Sampler::start();
-        let (rounds, broken) = self.rounds(args, &mut scene);
+        let (rounds, broken) = self.rounds(args, &mut scene, &side);
         let pressure = sampler.stop();
         let verdict = Some(scene.play.end()?);
         let entries = logs::read(&scene.guard.0)?;
@@ -125,7 +131,7 @@ impl Stage {
         }
         let analyses =
             rounds.iter().map(|round| RoundAnalysis::of(round, (&history, &entries), &pressure)).collect();
-        Ok(Played { analyses, history, servers: least, verdict, broken })
+        Ok(Played { analyses, history, servers: least, verdict, skipped: side.skipped, broken })
     }
 
     /// The people who come.
@@ -142,7 +148,7 @@ impl Stage {
     }
 
     /// All rounds that could be done, and what ended them early.
-    fn rounds(&self, args: &Takeover, scene: &mut Scene) -> (Vec<Round>, Option<anyhow::Error>) {
+    fn rounds(&self, args: &Takeover, scene: &mut Scene, side: &Side) -> (Vec<Round>, Option<anyhow::Error>) {
         let mut rounds = Vec::new();
         let mut all = || -> anyhow::Result<()> {
             let people = self.people(&args.people);
@@ -157,11 +163,13 @@ impl Stage {
                 let name = scenario.name();
                 for number in 1..=args.practice {
                     eprintln!("--- {name}, warm-up round {number} of {}", args.practice);
-                    scene.round(*scenario, number).with_context(|| format!("{name}, practice {number}"))?;
+                    scene
+                        .round(*scenario, number, side)
+                        .with_context(|| format!("{name}, practice {number}"))?;
                 }
                 for number in 1..=args.rounds {
                     eprintln!("--- {name}, round {number} of {}", args.rounds);
-                    let round = scene.round(*scenario, number);
+                    let round = scene.round(*scenario, number, side);
                     let round = round.with_context(|| format!("{name}, round {number}"))?;
                     let took = (round.settled - round.fault.from) as f64 / 1e6;
                     eprintln!("    settled {took:.1} s after the fault");
@@ -181,12 +189,14 @@ impl Stage {
         draw(self.folder().join("cluster"), program, nodes)
     }
 
-    fn settle(&self, plan: Plan, people: &People) -> anyhow::Result<(Guard, String)> {
+    /// Starts the cluster, with `tables` added to the contact center.
+    fn settle(&self, plan: Plan, people: &People, tables: &str) -> anyhow::Result<(Guard, String)> {
         let file = plan.folder.with_file_name("center.toml");
         match self.ground {
             Ground::Silence => silent::center(&plan.binary, &file)?,
             _ => center::write(&plan.binary, &file, (people.sessions, people.agents))?,
         }
+        std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
         settle(plan, &file)
     }
 }
@@ -248,7 +258,14 @@ fn silence(args: &Takeover, (cluster, key): (&Cluster, &str)) -> Played {
         Ok(())
     };
     let broken = all().err();
-    Played { analyses, history: History::default(), servers: args.cassandra, verdict: None, broken }
+    Played {
+        analyses,
+        history: History::default(),
+        servers: args.cassandra,
+        verdict: None,
+        skipped: Vec::new(),
+        broken,
+    }
 }
 
 /// All rounds in which nobody is hurt; each ends with a verdict of its own, and the first that is not ok is told.
@@ -267,5 +284,12 @@ fn load(args: &Takeover, cluster: &Cluster, (people, history): (&People, &Path))
             }
         }
     }
-    Played { analyses, history: History::default(), servers: args.cassandra, verdict: Some(verdict), broken }
+    Played {
+        analyses,
+        history: History::default(),
+        servers: args.cassandra,
+        verdict: Some(verdict),
+        skipped: Vec::new(),
+        broken,
+    }
 }

@@ -3,7 +3,7 @@
 
 pub(super) mod staff;
 mod traffic;
-mod verdict;
+pub(super) mod verdict;
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -171,14 +171,18 @@ fn collect(simulator: &Simulator, staff: &Staff, sent: Sent) -> anyhow::Result<E
         evidence.journals.push((session, events));
     }
     for phone in evidence.sent.phones.keys() {
-        let shown = simulator.json(&format!("phones/{phone}"), None)?;
-        let arrived = items(&shown["messages"]).iter().filter(|own| own["from_business"] == true);
-        let arrived = arrived.filter(|message| message["status"] != "failed");
-        let words = arrived.flat_map(|message| text(&message["text"]).split_whitespace().map(str::to_owned));
-        evidence.received.insert(phone.clone(), words.collect());
+        evidence.received.insert(phone.clone(), received_words(simulator, phone)?);
     }
     evidence.rejections = items(&simulator.json("rejections", None)?["rejections"]).to_vec();
     Ok(evidence)
+}
+
+/// The words that have arrived on a phone, in order.
+pub(super) fn received_words(simulator: &Simulator, phone: &str) -> anyhow::Result<Vec<String>> {
+    let shown = simulator.json(&format!("phones/{phone}"), None)?;
+    let arrived = items(&shown["messages"]).iter().filter(|own| own["from_business"] == true);
+    let arrived = arrived.filter(|message| message["status"] != "failed");
+    Ok(arrived.flat_map(|message| text(&message["text"]).split_whitespace().map(str::to_owned)).collect())
 }
 
 pub(super) fn items(value: &Value) -> &[Value] {

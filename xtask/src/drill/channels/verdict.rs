@@ -53,9 +53,14 @@ fn is_echo(event: &Value) -> bool {
     event["external"] == true
 }
 
-pub fn judge(evidence: &Evidence, report: &mut Report) {
+/// Checks the messages of both directions.
+pub fn judge_messages(evidence: &Evidence, report: &mut Report) {
     inbound(evidence, report);
     outbound(evidence, report);
+}
+
+pub fn judge(evidence: &Evidence, report: &mut Report) {
+    judge_messages(evidence, report);
     consumer(evidence, report);
     // Duplicates and delayed replies use up WeChat's quota earlier than the session can know. Such a reply
     // must be marked as failed, like any other.

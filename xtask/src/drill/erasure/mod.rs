@@ -97,7 +97,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 }
 
 /// Polls until `check` returns no complaint, and fails with the last one.
-fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String>>) -> anyhow::Result<()> {
+pub(super) fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String>>) -> anyhow::Result<()> {
     let began = now();
     while let Some(complaint) = check()? {
         ensure!(began.elapsed() < PATIENCE, "after {PATIENCE:?}: {complaint}");

@@ -9,6 +9,7 @@ pub mod phases;
 mod poison;
 pub mod round;
 mod servers;
+pub mod side;
 mod upgrade;
 pub mod who;
 mod wiped;
@@ -31,6 +32,7 @@ use crate::cluster::ready::{self, SHARDS};
 use crate::cluster::whole::{Cluster, Guard};
 use clock::{micros, unix};
 use round::Round;
+use side::Side;
 
 /// Between two looks at the nodes that are left.
 const GLANCE: Duration = Duration::from_millis(20);
@@ -66,9 +68,27 @@ impl Scene {
         &self.guard.0
     }
 
-    /// Does it once, and waits until the cluster has settled.
-    pub fn round(&mut self, scenario: Scenario, number: u32) -> anyhow::Result<Round> {
+    /// Runs one round, with the side traffic and the count of second connections around it.
+    pub fn round(&mut self, scenario: Scenario, number: u32, side: &Side) -> anyhow::Result<Round> {
         ready::wait(self.cluster())?;
+        let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };
+        let (plan, owners) = (self.cluster().plan.clone(), self.owners()?);
+        let mut round = side.during(&plan, &owners, || self.inject(scenario, number))?;
+        if let Some(before) = before {
+            round.second_connections = self.play.second_connections()?.map(|after| after - before);
+        } else if scenario.is_slowdown() {
+            eprintln!("    this release's load client does not count second connections");
+        }
+        Ok(round)
+    }
+
+    fn owners(&self) -> anyhow::Result<Owners> {
+        let asked = self.cluster().plan.nodes.first().context("a cluster has a node")?;
+        Owners::fetch(asked.ops(), &self.key)
+    }
+
+    /// Injects the fault, and waits until the cluster has settled.
+    fn inject(&mut self, scenario: Scenario, number: u32) -> anyhow::Result<Round> {
         self.play.call_home()?;
         let quiet_from = self.is_quiet(number).then(unix);
         if quiet_from.is_some() {
@@ -76,8 +96,7 @@ impl Scene {
         }
         let looks = self.looks();
         let victims = who::victims(scenario, number, &looks);
-        let asked = self.cluster().plan.nodes.first().context("a cluster has a node")?;
-        let owners = Owners::fetch(asked.ops(), &self.key)?;
+        let owners = self.owners()?;
         let at = unix();
         self.quiet = quiet_from.map(|from| Span { from, to: at }).or(self.quiet);
         let quiet = self.quiet.unwrap_or(Span { from: at, to: at });

@@ -1,0 +1,234 @@
+//! Light traffic beside the load: in each round, every node owns one conversation in a bot flow, one parked
+//! chat and one channel conversation. Each is verified after the fault.
+
+mod bot;
+mod channel;
+mod flow;
+mod parked;
+
+use std::collections::BTreeSet;
+use std::net::SocketAddr;
+use std::path::Path;
+use std::process::Command;
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicBool, AtomicU32};
+
+use anyhow::{Context as _, bail, ensure};
+use serde_json::{Value, json};
+
+use super::round::Round;
+use crate::bench::report::Bound;
+use crate::cluster::plan::Plan;
+use crate::cluster::{Program, key};
+use crate::drill::channels::staff::Staff;
+use crate::drill::channels::{items, text};
+use crate::drill::observe::owners::{Owners, shard};
+use crate::drill::reports::traffic::without_token;
+use crate::providers::Simulator;
+use bot::Bot;
+
+/// Conversations that may be created to find one on each node. With eight nodes, this fails once in 10^10.
+const ATTEMPTS: usize = 200;
+
+/// A kind of conversation.
+#[derive(Debug, Clone, Copy)]
+enum Kind {
+    Flow,
+    Parked,
+    Channel,
+}
+
+impl Kind {
+    fn label(self) -> &'static str {
+        match self {
+            Self::Flow => "bot flows",
+            Self::Parked => "parked chats",
+            Self::Channel => "channel conversations",
+        }
+    }
+}
+
+/// The configuration and external systems of the side traffic.
+pub struct Side {
+    /// The tables to add to `center.toml`.
+    pub configuration: String,
+    /// What is skipped, and why.
+    pub skipped: Vec<String>,
+    kinds: Vec<Kind>,
+    /// A supervisor's API key.
+    key: String,
+    bot: Bot,
+    simulator: Option<Simulator>,
+    /// Makes idempotency keys and phone numbers unique.
+    created: AtomicU32,
+}
+
+impl Side {
+    /// Starts the bot and the provider simulator. A kind of conversation that an older `binary` cannot
+    /// configure is skipped.
+    pub fn start(program: &Program, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
+        let ((key, hash), bot) = (key::generate(binary)?, Bot::start()?);
+        let configuration = format!(
+            "\n[unit.side]\ntitle = \"Side traffic\"\n\n[queue.side]\nunit = \"side\"\n\n\
+             [key.side]\nroles = [\"supervisor\"]\nunits = [\"side\"]\nkey_sha256 = \"{hash}\"\n"
+        );
+        let mut tables = vec![
+            (Kind::Flow, bot.configuration() + flow::CONFIGURATION),
+            (Kind::Parked, parked::CONFIGURATION.to_owned()),
+        ];
+        let (path, mut skipped) = (program.simulator()?, Vec::new());
+        let simulator = path.is_file().then(|| Simulator::start(&path, 0, 1)).transpose()?;
+        match &simulator {
+            Some(simulator) => tables.push((Kind::Channel, channel::configuration(simulator)?)),
+            None => skipped.push(format!("SKIPPED {}: {} is missing", Kind::Channel.label(), path.display())),
+        }
+        let (kinds, created) = Default::default();
+        let mut side = Self { configuration, skipped, kinds, key, bot, simulator, created };
+        for (kind, tables) in tables {
+            side.enable(kind, &tables, binary, &folder.join("side.toml"))?;
+        }
+        Ok(side)
+    }
+
+    fn enable(&mut self, kind: Kind, tables: &str, binary: &Path, file: &Path) -> anyhow::Result<()> {
+        let configuration = format!("{}{tables}", self.configuration);
+        std::fs::write(file, &configuration)?;
+        let check = Command::new(binary).args(["config", "check"]).arg(file).output()?;
+        if check.status.success() {
+            self.configuration = configuration;
+            self.kinds.push(kind);
+            return Ok(());
+        }
+        let version = String::from_utf8(Command::new(binary).arg("--version").output()?.stdout)?;
+        ensure!(
+            !version.split_whitespace().any(|word| word == env!("CARGO_PKG_VERSION")),
+            "the configuration for {} is invalid: {}",
+            kind.label(),
+            String::from_utf8_lossy(&[check.stdout, check.stderr].concat())
+        );
+        self.skipped.push(format!("SKIPPED {}: this release does not support them", kind.label()));
+        Ok(())
+    }
+
+    /// Holds the conversations while `fault` runs, and adds to its round how many of them were correct.
+    pub fn during(
+        &self,
+        plan: &Plan,
+        owners: &Owners,
+        fault: impl FnOnce() -> anyhow::Result<Round>,
+    ) -> anyhow::Result<Round> {
+        let (public, staff): (Vec<_>, _) =
+            plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
+        if let Some(simulator) = &self.simulator {
+            simulator.connect(public.iter().copied())?;
+        }
+        let staff = Staff::new(staff, self.key.clone());
+        let clients = &Clients { side: self, public, staff, is_over: AtomicBool::new(false) };
+        let open = |kind: &Kind| {
+            let opened = clients.open_on_each_node(*kind, owners);
+            opened.with_context(|| format!("cannot start the {}", kind.label()))
+        };
+        let opened: Vec<_> = self.kinds.iter().map(open).collect::<Result<_, _>>()?;
+        std::thread::scope(|scope| {
+            let spawn = |(kind, chats): (&Kind, Vec<Chat>)| -> (Kind, Vec<_>) {
+                let kind = *kind;
+                (kind, chats.into_iter().map(|chat| scope.spawn(move || clients.run(kind, &chat))).collect())
+            };
+            let threads: Vec<_> = self.kinds.iter().zip(opened).map(spawn).collect();
+            let round = fault();
+            clients.is_over.store(true, Relaxed);
+            let mut round = round?;
+            for (kind, threads) in threads {
+                let all = Bound::Least(threads.len() as f64);
+                let correct =
+                    threads.into_iter().filter_map(|thread| thread.join().ok()?.then_some(())).count();
+                let name = format!("{} verified in the worst round", kind.label());
+                round.fact(name, correct as f64, ("chats", all));
+            }
+            Ok(round)
+        })
+    }
+}
+
+/// An open conversation.
+struct Chat {
+    session: String,
+    /// The customer's token, or on a channel the simulator's `CHANNEL/NUMBER`.
+    customer: String,
+}
+
+/// The API clients of one round.
+struct Clients<'a> {
+    side: &'a Side,
+    public: Vec<SocketAddr>,
+    staff: Staff,
+    /// Set when the cluster has recovered from the fault.
+    is_over: AtomicBool,
+}
+
+impl Clients<'_> {
+    /// Creates conversations until each owner has one, and closes the surplus.
+    fn open_on_each_node(&self, kind: Kind, owners: &Owners) -> anyhow::Result<Vec<Chat>> {
+        let mut missing: BTreeSet<u8> = owners.all().iter().flatten().copied().collect();
+        let mut chats = Vec::new();
+        for _ in 0..ATTEMPTS {
+            let chat = match kind {
+                Kind::Flow => self.create(flow::SERVICE)?,
+                Kind::Parked => parked::open(self)?,
+                Kind::Channel => channel::open(self)?,
+            };
+            let owner = shard(&chat.session).and_then(|shard| owners.owner(shard));
+            if owner.is_some_and(|owner| missing.remove(&owner)) {
+                chats.push(chat);
+            } else {
+                self.close(&chat)?;
+            }
+            if missing.is_empty() {
+                return Ok(chats);
+            }
+        }
+        bail!("none of {ATTEMPTS} conversations is owned by nodes {missing:?}")
+    }
+
+    /// Takes a conversation through the fault to its end. Returns whether it was correct.
+    fn run(&self, kind: Kind, chat: &Chat) -> bool {
+        let result = match kind {
+            Kind::Flow => flow::run(self, chat),
+            Kind::Parked => parked::run(self, chat),
+            Kind::Channel => channel::run(self, chat),
+        };
+        result.inspect_err(|error| eprintln!("    {}: {}: {error:#}", kind.label(), chat.session)).is_ok()
+    }
+
+    fn next_number(&self) -> u32 {
+        self.side.created.fetch_add(1, Relaxed) + 1
+    }
+
+    fn create(&self, service: &str) -> anyhow::Result<Chat> {
+        let body = json!({"service": service, "nick": "Customer"});
+        let created = without_token(&self.public, "/v1/sessions", self.next_number(), &body)?;
+        Ok(Chat {
+            session: text(&created["session"]).to_owned(),
+            customer: text(&created["token"]).to_owned(),
+        })
+    }
+
+    fn as_customer(&self, chat: &Chat) -> Staff {
+        Staff::new(self.public.clone(), chat.customer.clone())
+    }
+
+    fn close(&self, chat: &Chat) -> anyhow::Result<()> {
+        self.staff.post(&chat.path("close"), &json!({"id": "close"})).map(drop)
+    }
+
+    /// All events, as staff see them.
+    fn events(&self, chat: &Chat) -> anyhow::Result<Vec<Value>> {
+        Ok(items(&self.staff.get(&chat.path("transcript"))?["events"]).to_vec())
+    }
+}
+
+impl Chat {
+    fn path(&self, resource: &str) -> String {
+        format!("/v1/sessions/{}/{resource}", self.session)
+    }
+}
