@@ -2,8 +2,8 @@
 //!
 //! | Partition | Clustering | Content |
 //! |---|---|---|
-//! | `change` + start of a UTC month | Time and id | An entry |
-//! | `access` + start of a UTC hour | Time and id | An entry |
+//! | `change` + start of a UTC day | Time and id | An entry |
+//! | `access` + start of a quarter hour | Time and id | An entry |
 //! | `object` + session or contact id | Time and id | A copy of an entry that names this id |
 //! | `periods` + `change` or `access` | Start of a period | Nothing; it lists the partitions that have entries |
 
@@ -12,16 +12,14 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 use holdfast_core::store::rows::{Batch, Mutation, ReadError, Row, Rows, Slice, Table};
 use holdfast_core::types::{SessionId, Time};
-use jiff::Timestamp;
-use jiff::tz::Offset;
 
 use crate::{Class, Entry};
 
 /// The write timestamp of every row, because a key has only one content. A delete wins at equal timestamps.
 const STAMP: i64 = 1;
 
-const HOUR: u64 = 3_600_000;
-const DAY: u64 = 24 * HOUR;
+const QUARTER_HOUR: u64 = 900_000;
+const DAY: u64 = 86_400_000;
 
 /// The most bytes of one read.
 const READ_BYTES: usize = 1 << 20;
@@ -64,18 +62,13 @@ impl Class {
         }
     }
 
-    /// The start of the month or hour that contains a time.
-    pub(crate) fn period(self, at: Time) -> Time {
-        match self {
-            Self::Access => Time(at.0 - at.0 % HOUR),
-            Self::Change => {
-                let last = Timestamp::MAX.as_millisecond().unsigned_abs();
-                let at = at.0.min(last - DAY);
-                let instant = Timestamp::from_millisecond(at.cast_signed()).unwrap_or(Timestamp::MAX);
-                let days_before = u64::from(Offset::UTC.to_datetime(instant).day().unsigned_abs()) - 1;
-                Time(at - at % DAY - days_before * DAY)
-            }
-        }
+    /// The start of the day or quarter hour that contains a time.
+    pub(crate) const fn period(self, at: Time) -> Time {
+        let length = match self {
+            Self::Change => DAY,
+            Self::Access => QUARTER_HOUR,
+        };
+        Time(at.0 - at.0 % length)
     }
 
     pub(crate) fn partition(self, period: Time) -> Bytes {

@@ -10,8 +10,8 @@ use crate::{Class, Entry, StoreError};
 /// The rows of one read.
 const PAGE_ROWS: usize = 500;
 
-/// Deletes every hour of access entries and every month of change entries that ended at or before `cutoff`,
-/// with their copies. Returns the number of entries.
+/// Deletes every quarter hour of access entries and every day of change entries that ended at or before
+/// `cutoff`, with their copies. Returns the number of entries.
 ///
 /// # Errors
 /// The store failed; the next call continues.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet, VecDeque};
 use holdfast_core::metrics;
 use holdfast_core::types::Time;
 
-use crate::{Class, Entry, Outcome};
+use crate::{Entry, Outcome};
 
 /// The most entries that wait on one node. Further ones are counted in a `gap` entry.
 pub const QUEUE_ENTRIES: usize = 10_000;
@@ -17,6 +17,7 @@ const TALLIES: usize = 10_000;
 const REMEMBERED: usize = 50_000;
 
 const MINUTE: u64 = 60_000;
+const HOUR: u64 = 60 * MINUTE;
 
 #[derive(Debug, Default)]
 pub(crate) struct Queue {
@@ -47,7 +48,7 @@ impl Queue {
 
     /// Queues an entry, unless the same actor, action, object and outcome occurred earlier in this hour.
     pub(crate) fn push_first(&mut self, entry: Entry) {
-        let hour = Class::Access.period(entry.at);
+        let hour = Time(entry.at.0 - entry.at.0 % HOUR);
         if std::mem::replace(&mut self.hour, hour) != hour || self.seen.len() >= REMEMBERED {
             self.seen.clear();
         }

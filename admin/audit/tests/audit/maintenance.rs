@@ -31,6 +31,9 @@ async fn only_periods_that_have_ended_expire_with_their_copies() {
     let times: Vec<_> = left.iter().map(|entry| (entry.class, entry.at.0 - MARCH)).collect();
     assert_eq!(times, [(Class::Access, HOUR), (Class::Change, HOUR), (Class::Change, 0)]);
     assert_eq!(copies(&node).await, left);
+    for (cutoff, deleted) in [(HOUR + HOUR / 4, 1), (DAY - 1, 0), (DAY, 2)] {
+        assert_eq!(expire(&*node.store, Time(MARCH + cutoff)).await, Ok(deleted));
+    }
 }
 
 #[tokio::test(start_paused = true)]
