@@ -8,5 +8,6 @@ pub mod contacts;
 pub mod contract;
 pub mod erasure;
 pub mod journal;
+pub mod monthly;
 pub mod reading;
 pub mod rows;

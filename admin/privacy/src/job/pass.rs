@@ -126,7 +126,10 @@ impl<'a> Walk<'a> {
             }
             let (before, mut has_rows) = ((self.held, self.kept + self.failed), false);
             let mut list = MonthList::new(service, start, (None, cutoff), PAGE);
-            while let Some(page) = list.next(&*privacy.source.rows()).await?.filter(|page| !page.is_empty()) {
+            while let Some(page) = list.next(&*privacy.source.rows()).await? {
+                if page.is_empty() {
+                    continue;
+                }
                 if !self.may_continue(scope).await? {
                     return Ok(());
                 }

@@ -13,6 +13,8 @@ use crate::{Privacy, Result, concurrently, text, try_concurrently};
 
 /// The most conversations of one service that are counted.
 const CONVERSATIONS_MAX: u64 = 100_000;
+/// The most pages of them that are read. A page of a busy list takes several reads.
+const PAGES_MAX: usize = 250;
 /// The most agents whose days are read.
 const AGENTS_MAX: usize = 200;
 /// The most days that are counted. Each agent gets an equal share.
@@ -50,16 +52,18 @@ impl Privacy {
     }
 
     async fn count_conversations(&self, service: &str, range: (Option<Time>, Time)) -> Result<Count> {
-        let (rows, mut count) = (self.source.rows(), 0);
+        let (rows, mut count, mut pages) = (self.source.rows(), 0, 0);
         for month in months(range.1).into_iter().rev() {
             let mut list = MonthList::new(service, month, range, STORE_PAGE_ROWS);
-            while count < CONVERSATIONS_MAX
-                && let Some(page) = list.next(&*rows).await?
-            {
+            while let Some(page) = list.next(&*rows).await? {
                 count += page.len() as u64;
+                pages += usize::from(!page.is_empty());
+                if count >= CONVERSATIONS_MAX || pages >= PAGES_MAX {
+                    return Ok((count.min(CONVERSATIONS_MAX), true));
+                }
             }
         }
-        Ok((count.min(CONVERSATIONS_MAX), count >= CONVERSATIONS_MAX))
+        Ok((count, false))
     }
 
     /// Reads one page of each bucket, and also counts contacts that have conversations.

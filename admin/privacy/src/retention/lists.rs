@@ -3,11 +3,12 @@
 use bytes::Bytes;
 use holdfast_core::shard::{FIRST_RECORD, next_record_month, record_month};
 use holdfast_core::store::journal::record::{index_partition, parse_index_key};
+use holdfast_core::store::monthly;
 use holdfast_core::store::rows::{Rows, Slice, Table};
 use holdfast_core::types::{JournalId, SessionId, Time};
 
 use crate::Result;
-use crate::rows::{after, slice};
+use crate::rows::slice;
 
 /// The start of each month that lists conversations up to `newest`, oldest first. The first month also lists
 /// all older ones.
@@ -27,12 +28,11 @@ impl MonthList {
         Self(Some(Slice { to: oldest.map(key), ..slice(Table::RecordIndex, partition, key(newest), limit) }))
     }
 
-    /// The next page; `None` after the last.
+    /// The next page, which may be empty; `None` after the last.
     pub async fn next(&mut self, rows: &dyn Rows) -> Result<Option<Vec<SessionId>>> {
         let Some(slice) = self.0.clone() else { return Ok(None) };
-        let page = rows.read(slice.clone()).await?;
-        let last = page.rows.last().filter(|_| page.more);
-        self.0 = last.map(|last| Slice { from: after(&last.clustering), ..slice });
+        let page = monthly::read(rows, slice.clone()).await?;
+        self.0 = page.next.map(|from| Slice { from, ..slice });
         let sessions = page.rows.iter().filter_map(|row| match parse_index_key(&row.clustering) {
             Ok((_, JournalId::Session(session))) => Some(session),
             Ok((_, JournalId::Agent(..))) | Err(_) => None,

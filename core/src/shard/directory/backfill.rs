@@ -124,10 +124,11 @@ impl Directory {
         Ok(true)
     }
 
-    /// The next records of the month that the backfill has reached, oldest first.
+    /// The next records of the month that the backfill has reached, oldest first. Records from below
+    /// level 3 are in the month's own partition, so pointers to buckets are skipped.
     async fn next_records(&self, progress: &Backfill) -> Attempt<Vec<(Time, SessionId)>> {
         let key = |at: Time, session: SessionId| index_key(at, &JournalId::Session(session));
-        let slice = Slice {
+        let mut slice = Slice {
             table: Table::RecordIndex,
             partition: index_partition("all", &month(progress.reached)),
             from: key(progress.until, SessionId([0; 16])),
@@ -136,15 +137,19 @@ impl Directory {
             bytes: limits::PAGE_BYTES,
             reverse: true,
         };
-        if slice.to.as_ref().is_some_and(|to: &Bytes| *to <= slice.from) {
-            return Ok(Vec::new());
+        while slice.to.as_ref().is_none_or(|to: &Bytes| *to > slice.from) {
+            let page = self.services.rows.read(slice.clone()).await?;
+            let records = page.rows.iter().filter_map(|row| match parse_index_key(&row.clustering) {
+                Ok((started, JournalId::Session(session))) => Some((started, session)),
+                Ok((_, JournalId::Agent(..))) | Err(_) => None,
+            });
+            let records: Vec<_> = records.collect();
+            match page.rows.last().filter(|_| page.more && records.is_empty()) {
+                Some(last) => slice.to = Some(last.clustering.clone()),
+                None => return Ok(records),
+            }
         }
-        let page = self.services.rows.read(slice).await?;
-        let records = page.rows.iter().filter_map(|row| match parse_index_key(&row.clustering) {
-            Ok((started, JournalId::Session(session))) => Some((started, session)),
-            Ok((_, JournalId::Agent(..))) | Err(_) => None,
-        });
-        Ok(records.collect())
+        Ok(Vec::new())
     }
 
     async fn backfill_record(&self, session: SessionId, config: u64) -> Attempt<()> {
@@ -168,10 +173,10 @@ impl Directory {
                 timestamp: CLEAR_ROW_DELETED,
             });
         }
-        self.write(hashed).await;
+        self.write(self.services.list_writer.place(hashed)).await;
         // An erasure may have deleted the hashed rows just before, and the embedded store keeps no tombstones.
         if erasure::marker(&*self.services.rows, &id).await?.is_some() {
-            self.write(erase_attribute_rows(&head, &self.services.hasher)).await;
+            self.write(erase_attribute_rows(&*self.services.rows, &head, &self.services.hasher).await?).await;
         }
         self.write(clear).await;
         crate::metrics::contacts().backfilled.inc();

@@ -197,7 +197,7 @@ impl Directory {
     /// Stores an item and announces it.
     pub(super) async fn store_item(&self, item: &Item) -> Attempt<()> {
         // An item never changes, so one stamp for each epoch is enough.
-        for mutation in rows::put_item(item, self.next_stamp(0)?) {
+        for mutation in self.services.list_writer.place(rows::put_item(item, self.next_stamp(0)?)) {
             self.write(vec![mutation]).await;
         }
         let (subject, state) = (Subject::Item(item.id), ChangeState::Item);

@@ -2,6 +2,7 @@
 //! and never decides who may read a transcript.
 
 use bytes::Bytes;
+use futures_util::future::try_join_all;
 use jiff::Timestamp;
 use jiff::civil::Date;
 
@@ -12,6 +13,7 @@ use crate::shard::api::{Principal, RecordPage, RecordQuery};
 use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::erasure::ERASED;
 use crate::store::journal::record::{self, index_key, index_partition, parse_index_key};
+use crate::store::monthly::{self, ListPage};
 use crate::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use crate::text::normalize::fold;
 use crate::types::{JournalId, SessionId, Time};
@@ -35,17 +37,19 @@ pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
 }
 
 /// An erasure's deletes of the rows that list a record under its attributes, hashed and in clear text.
-#[must_use]
-pub fn erase_attribute_rows(head: &Head, hasher: &Hasher) -> Vec<Mutation> {
-    let lists =
-        head.contact.iter().flat_map(|(key, value)| [hasher.record_list(key, value), clear_list(key, value)]);
-    let delete = |list: String| Mutation::Delete {
-        table: Table::RecordIndex,
-        partition: index_partition(&list, &month(head.started)),
-        clustering: index_key(head.started, &JournalId::Session(head.id)),
-        timestamp: ERASED,
-    };
-    lists.map(delete).collect()
+pub async fn erase_attribute_rows(
+    rows: &dyn Rows,
+    head: &Head,
+    hasher: &Hasher,
+) -> Result<Vec<Mutation>, ReadError> {
+    let (month, entry) = (month(head.started), index_key(head.started, &JournalId::Session(head.id)));
+    let mut reads = Vec::new();
+    for (key, value) in &head.contact {
+        let hashed = index_partition(&hasher.record_list(key, value), &month);
+        let clear = index_partition(&clear_list(key, value), &month);
+        reads.push(monthly::deletes(rows, (hashed, Some(clear)), entry.clone(), ERASED));
+    }
+    Ok(try_join_all(reads).await?.concat())
 }
 
 /// The index of the records with a failed delivery to a channel or webhook.
@@ -66,16 +70,14 @@ pub fn undelivered_rows(head: &Head) -> impl Iterator<Item = Mutation> {
     })
 }
 
-/// The delete of such a row; `None` if no delivery to this destination has failed.
-#[must_use]
-pub fn clear_undelivered(head: &Head, name: &str) -> Option<Mutation> {
-    let failure = head.undelivered.iter().find(|failure| failure.name == name)?;
-    Some(Mutation::Delete {
-        table: Table::RecordIndex,
-        partition: index_partition(&undelivered_list(name), &month(head.started)),
-        clustering: index_key(head.started, &JournalId::Session(head.id)),
-        timestamp: failure_timestamp(failure) + 1,
-    })
+/// The deletes of such a row; none if no delivery to this destination has failed.
+pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Result<Vec<Mutation>, ReadError> {
+    let Some(failure) = head.undelivered.iter().find(|failure| failure.name == name) else {
+        return Ok(Vec::new());
+    };
+    let list = index_partition(&undelivered_list(name), &month(head.started));
+    let entry = index_key(head.started, &JournalId::Session(head.id));
+    monthly::deletes(rows, (list, None), entry, failure_timestamp(failure) + 1).await
 }
 
 /// The index of an attribute value below level 3.
@@ -118,7 +120,12 @@ pub async fn list(
     let mut page = RecordPage::default();
     let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
     let mut looked = 0;
-    while let Some(found) = walk.next(rows).await? {
+    while !walk.ended {
+        let ListPage { rows: found, next } = walk.read(rows).await?;
+        if found.is_empty() && next.is_some() {
+            // Buckets whose entries were deleted take long to read.
+            looked += limits::RECORDS_PAGE;
+        }
         for row in found {
             let Ok((started, JournalId::Session(id))) = parse_index_key(&row.clustering) else { continue };
             walk.passed(&row);
@@ -135,6 +142,11 @@ pub async fn list(
                 page.cursor = Some(walk.cursor());
                 return Ok(page);
             }
+        }
+        walk.advance(next);
+        if looked >= limits::RECORDS_LOOKED && !walk.ended {
+            page.cursor = Some(walk.cursor());
+            break;
         }
     }
     Ok(page)
@@ -193,23 +205,18 @@ impl Walk {
         walk
     }
 
-    /// The next rows; `None` when the oldest month has been read.
-    async fn next(&mut self, rows: &dyn Rows) -> Result<Option<Vec<Row>>, ReadError> {
-        while !self.ended {
-            let found = self.read(rows).await?;
-            if !found.is_empty() {
-                return Ok(Some(found));
-            }
+    /// Continues at this key, or else in the month before.
+    fn advance(&mut self, next: Option<Bytes>) {
+        if next.is_none() {
             self.ended = self.month <= self.last;
             self.month = months_back(self.month, 1);
-            self.from = Bytes::new();
         }
-        Ok(None)
+        self.from = next.unwrap_or_default();
     }
 
     /// The next rows of this month, from all indexes in one order.
-    async fn read(&self, rows: &dyn Rows) -> Result<Vec<Row>, ReadError> {
-        let (mut found, mut end) = (Vec::new(), None::<Bytes>);
+    async fn read(&self, rows: &dyn Rows) -> Result<ListPage, ReadError> {
+        let mut found = ListPage::default();
         for index in &self.indexes {
             let slice = Slice {
                 table: Table::RecordIndex,
@@ -220,14 +227,8 @@ impl Walk {
                 bytes: limits::PAGE_BYTES,
                 reverse: false,
             };
-            let page = rows.read(slice).await?;
-            let last = page.rows.last().filter(|_| page.more).map(|row| row.clustering.clone());
-            end = end.into_iter().chain(last).min();
-            found.extend(page.rows);
+            found.merge(monthly::read(rows, slice).await?);
         }
-        found.retain(|row| end.as_ref().is_none_or(|end| row.clustering <= *end));
-        found.sort_by(|one, other| one.clustering.cmp(&other.clustering));
-        found.dedup_by(|one, other| one.clustering == other.clustering);
         Ok(found)
     }
 

@@ -1,8 +1,8 @@
-//! The rows that list parked conversations: one partition for each workbin, ordered by due time. A row is
-//! only a hint, and counts if the conversation's head agrees. Keys are never reused, so timestamps are
-//! constant.
+//! The rows that list parked conversations, ordered by due time. A row is only a hint, and counts if the
+//! conversation's head agrees. Keys are never reused, so timestamps are constant.
 
 use bytes::Bytes;
+use futures_util::future::try_join_all;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 
 use crate::limits;
@@ -13,6 +13,8 @@ use crate::store::contacts::ContactReader;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use crate::types::{Seq, SessionId, Time, WorkbinEntry, WorkbinId};
 
+/// The partitions of a group's workbin, which may hold every parked conversation. Part of the storage format.
+const GROUP_PARTS: u8 = 16;
 const PUT: i64 = 1;
 const DELETE: i64 = 2;
 /// Reads start this many milliseconds in the past. Older entries have woken, and only their tombstones remain.
@@ -67,13 +69,24 @@ impl Key {
     }
 
     fn delete(self, workbin: &WorkbinId) -> Mutation {
-        let (partition, clustering) = (partition(workbin), self.bytes());
+        let (partition, clustering) = (partition(workbin, self.session.0[15]), self.bytes());
         Mutation::Delete { table: Table::Workbins, partition, clustering, timestamp: DELETE }
     }
 }
 
-fn partition(workbin: &WorkbinId) -> Bytes {
-    workbin.to_string().into_bytes().into()
+const fn parts(workbin: &WorkbinId) -> u8 {
+    match workbin {
+        WorkbinId::Agent(_) => 1,
+        WorkbinId::Group(_) => GROUP_PARTS,
+    }
+}
+
+/// The partition of the sessions whose id ends with this byte.
+fn partition(workbin: &WorkbinId, last_byte: u8) -> Bytes {
+    match parts(workbin) {
+        1 => workbin.to_string().into(),
+        parts => format!("{workbin}\0{:x}", last_byte % parts).into(),
+    }
 }
 
 /// The writes that store a session's current entry, and delete the one that it replaces.
@@ -81,7 +94,7 @@ fn partition(workbin: &WorkbinId) -> Bytes {
 pub fn rows(session: SessionId, before: Option<&WorkbinEntry>, now: Option<&WorkbinEntry>) -> Vec<Mutation> {
     let put = now.map(|entry| Mutation::Put {
         table: Table::Workbins,
-        partition: partition(&entry.workbin),
+        partition: partition(&entry.workbin, session.0[15]),
         clustering: Key::of(session, entry).bytes(),
         value: Bytes::from_static(&[1]),
         timestamp: PUT,
@@ -136,9 +149,14 @@ async fn read(
     limit: usize,
 ) -> Result<Vec<(Key, Option<Head>)>, ReadError> {
     let (table, bytes) = (Table::Workbins, limits::PAGE_BYTES);
-    let slice = Slice { table, partition: partition(workbin), from, to: None, limit, bytes, reverse: false };
-    let keys: Vec<Key> =
-        rows.read(slice).await?.rows.iter().filter_map(|row| Key::parse(&row.clustering)).collect();
+    let slice =
+        |partition| Slice { table, partition, from: from.clone(), to: None, limit, bytes, reverse: false };
+    let pages =
+        try_join_all((0..parts(workbin)).map(|part| rows.read(slice(partition(workbin, part))))).await?;
+    let mut keys: Vec<Key> =
+        pages.iter().flat_map(|page| &page.rows).filter_map(|row| Key::parse(&row.clustering)).collect();
+    keys.sort_by_cached_key(|key| key.bytes());
+    keys.truncate(limit);
     let reads: Vec<_> = keys.iter().map(|key| reader.head(key.session)).collect();
     let heads: Vec<Option<Head>> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
     let (mut found, mut mutations) = (Vec::new(), Vec::new());
@@ -157,4 +175,57 @@ async fn read(
         let _ = rows.write(Batch { mutations }).await;
     }
     Ok(found)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::center::Center;
+    use crate::session::{ParkStage, Parking, Session};
+    use crate::store::codec::encode_head;
+    use crate::store::contacts::Hasher;
+    use crate::store::journal::record::put_head;
+    use crate::store::rows::embedded::tests::disk::Disk;
+    use crate::store::rows::embedded::{Options, open_at};
+    use crate::types::JournalId;
+
+    #[tokio::test]
+    async fn the_partitions_of_a_group_are_listed_as_one_by_due_time() {
+        let options = Options { reserve_bytes: 0, die: Arc::new(|_| ()), ..Options::new("unused") };
+        let (store, workbin) =
+            (open_at(Box::new(Disk::new()), options).unwrap(), WorkbinId::Group("g".into()));
+        let sessions: Vec<SessionId> =
+            (0..40_u8).map(|number| SessionId([number.wrapping_mul(37); 16])).collect();
+        let mut mutations = Vec::new();
+        for (session, due) in sessions.iter().zip(1..) {
+            let parking = Parking {
+                stage: ParkStage::Parked,
+                workbin: Some(workbin.clone()),
+                due: Time(due),
+                on_due: Default::default(),
+                seq: Seq(1),
+                nick: String::new(),
+                unread: false,
+                alert_until: None,
+            };
+            mutations.extend(rows(*session, None, parking.entry().as_ref()));
+            let head = Head { parking: Some(Box::new(parking)), ..Session::new(*session).head() };
+            mutations.push(put_head(&JournalId::Session(*session), encode_head(&head), 1));
+        }
+        store.write(Batch { mutations }).await.unwrap();
+        let reader = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
+        let (mut listed, mut paging) = (Vec::new(), Paging { limit: 3, cursor: None });
+        loop {
+            let page =
+                list((&*store, &reader), (&workbin, &[String::new()]), &paging, Time(0)).await.unwrap();
+            listed.extend(page.heads.iter().map(|(session, _)| *session));
+            paging.cursor = page.cursor;
+            if paging.cursor.is_none() {
+                break;
+            }
+        }
+        assert_eq!(listed, sessions);
+    }
 }

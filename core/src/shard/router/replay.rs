@@ -31,12 +31,12 @@ impl<R: NodeRouter> WebhookReplay for R {
                 withhold_retracted(&*self, head.id, &mut page).await?;
             }
             let replayed = post(services, (&name, &head), page).await?;
-            if let Some(row) = records::clear_undelivered(&head, &name).filter(|_| replayed.next.is_none()) {
-                services
-                    .rows
-                    .write(Batch { mutations: vec![row] })
-                    .await
-                    .map_err(|_| RequestError::Unknown)?;
+            if replayed.next.is_none() {
+                let deletes = records::clear_undelivered(&*services.rows, &head, &name).await;
+                let mutations = deletes.map_err(|_| RequestError::Unknown)?;
+                if !mutations.is_empty() {
+                    services.rows.write(Batch { mutations }).await.map_err(|_| RequestError::Unknown)?;
+                }
             }
             Ok(replayed)
         })

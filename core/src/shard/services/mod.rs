@@ -28,6 +28,7 @@ use crate::shard::services::local::LocalShards;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
 use crate::store::contacts::{ContactReader, Hasher};
+use crate::store::monthly::ListWriter;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{AgentId, PartyId, SessionId};
 
@@ -60,6 +61,8 @@ pub struct NodeServices {
     pub secret: [u8; 32],
     /// Keyed hashes, with a key that is derived from the secret.
     pub hasher: Hasher,
+    /// Places the entries of monthly lists, from level 3 on.
+    pub list_writer: Arc<ListWriter>,
     /// The jobs that run beside the contact directory.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
     /// The node's files and search index; set soon after it starts.

@@ -48,6 +48,9 @@ pub struct Shards {
     /// The generation that this start took.
     pub generation: u32,
     workers: Arc<ShardWorkers>,
+    /// Lets a test make a list busy without thousands of conversations.
+    #[cfg(test)]
+    pub(super) list_writer: Arc<crate::store::monthly::ListWriter>,
 }
 
 /// Why shards do not start.
@@ -121,6 +124,8 @@ pub async fn start_reaching(
     let (ports, away) = ((runtime.clone(), rows.clone()), Arc::new(NoRemoteShards));
     let services = services(ports, (shards, cluster.secret), away, local).await?;
     let services = NodeServices { outside, ..services };
+    #[cfg(test)]
+    let list_writer = services.list_writer.clone();
     let incarnation = FenceKey { generation: cluster.generation, number: INCARNATION };
     let fence_checks = FenceChecks::start(&runtime, rows, incarnation, options.fence_checks);
     let (workers, mut ends) = ShardWorkers::new(&services, fence_checks);
@@ -143,7 +148,14 @@ pub async fn start_reaching(
     runtime.spawn(Box::pin(keep_overview(services.clone(), None)));
     tracing::info!(generation = cluster.generation, shards, "starting shards");
     let router = Arc::new(SingleNodeRouter::new(services));
-    Ok(Shards { router, count: shards, generation: cluster.generation, workers })
+    Ok(Shards {
+        router,
+        count: shards,
+        generation: cluster.generation,
+        workers,
+        #[cfg(test)]
+        list_writer,
+    })
 }
 
 /// What a node has before it owns anything; reads the configuration.
@@ -181,6 +193,7 @@ pub async fn services(
         recovery,
         outside: Arc::new(NoOutbound),
         hasher: Hasher::new(&secret),
+        list_writer: Arc::default(),
         secret,
         maintenance_jobs: Default::default(),
         erasure_ports: Arc::default(),

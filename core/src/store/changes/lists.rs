@@ -10,6 +10,7 @@ use crate::contact::EntryId;
 use crate::limits;
 use crate::store::journal::Unreadable;
 use crate::store::journal::record::index_partition;
+use crate::store::monthly;
 use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
 use crate::types::Time;
 
@@ -119,9 +120,9 @@ impl ListWalk {
                 bytes: limits::STORE_PAGE_BYTES,
                 reverse: false,
             };
-            let page = rows.read(slice).await?;
-            from = match page.rows.last().filter(|_| page.more) {
-                Some(last) => successor(&last.clustering),
+            let page = monthly::read(rows, slice).await?;
+            from = match page.next {
+                Some(next) => next,
                 None if start <= self.oldest.max(FIRST_MONTH) => Bytes::new(),
                 None => newest_first(start.moved(-1)),
             };

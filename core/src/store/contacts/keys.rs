@@ -17,6 +17,9 @@ pub const LINK: Bytes = Bytes::from_static(b"contact");
 /// The partition of the backfill's progress.
 pub const BACKFILL: Bytes = Bytes::from_static(b"b");
 
+/// The partitions of a name's search term, because millions of contacts may share a common name.
+pub const NAME_PARTS: u8 = 16;
+
 /// HMAC-SHA256, cut to 16 bytes, with a key that is derived from the store's secret.
 #[derive(Clone)]
 pub struct Hasher(Hmac<Sha256>);
@@ -55,16 +58,18 @@ impl Hasher {
         std::iter::once(self.identifier(identifier)).chain(alternative).collect()
     }
 
-    /// The search term of one of [`names::terms`].
+    /// The search term of one of [`names::terms`], for the contacts whose id starts with a hexadecimal digit.
     #[must_use]
-    pub fn name(&self, term: &str) -> u128 {
-        self.hash("name", &[term.as_bytes()])
+    pub fn name(&self, term: &str, digit: u8) -> u128 {
+        self.hash("name", &[term.as_bytes()]) ^ u128::from(digit)
     }
 
     /// Every search term under which a profile is listed.
     #[must_use]
     pub fn terms(&self, profile: &Profile) -> BTreeSet<u128> {
-        let names = profile.names.iter().flat_map(|name| names::terms(name)).map(|term| self.name(&term));
+        let digit = profile.id.0[0] / NAME_PARTS;
+        let names =
+            profile.names.iter().flat_map(|name| names::terms(name)).map(|term| self.name(&term, digit));
         profile.identifiers.iter().map(|identifier| self.identifier(identifier)).chain(names).collect()
     }
 

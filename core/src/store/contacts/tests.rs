@@ -84,7 +84,7 @@ fn rows_match_their_golden_lines() {
     ];
     let mut samples: Vec<(String, Vec<u8>)> =
         writes.into_iter().flat_map(|(name, write)| parts(name, write)).collect();
-    samples.push(("name-partition".into(), keys::term(hasher.name("kim")).into()));
+    samples.push(("name-partition".into(), keys::term(hasher.name("kim", 0)).into()));
     samples.push(("record-list".into(), hasher.record_list("email", "a@example.org").into()));
     assert_golden(
         "tests/golden/contacts_v1.hex",

@@ -238,3 +238,17 @@ fn a_deleted_note_does_not_return_with_a_retry() {
         assert_eq!(texts().await, ["second"]);
     });
 }
+
+#[test]
+fn a_name_is_found_in_all_of_its_partitions() {
+    live(async {
+        let (owner, mut ids) = (Owner::new().await, Vec::new());
+        for number in 0..12 {
+            let conversation = owner.conversation(number, &[phone(number)]).await;
+            let named = Conversation { name: Some("Kim Lee".into()), ..conversation };
+            ids.push(owner.identify(plain(named)).await.contact);
+        }
+        ids.sort();
+        assert!(owner.search(&[], Some("lee")).await.iter().map(|contact| contact.id()).eq(ids));
+    });
+}

@@ -94,7 +94,11 @@ impl Worker {
         let head = decode_head(*session, value).map_err(|_| RequestError::Unknown)?;
         let (month, lists) = (month(head.started), index_names(&head, Some(&self.shared.hasher)));
         let lists = lists.iter().map(|list| record::index(list, &month, head.started, id, 1));
-        Ok(lists
+        Ok(self
+            .shared
+            .list_writer
+            .place(lists)
+            .into_iter()
             .chain(threads::list_imported(&head))
             .chain([record::put_head(id, value.to_vec(), stamp)])
             .collect())

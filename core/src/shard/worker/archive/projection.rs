@@ -86,12 +86,12 @@ impl Worker {
         let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
-        let is_hashed = self.shared.centers.current().level >= crate::contact::LEVEL;
-        for name in index_names(&head, is_hashed.then_some(&self.shared.hasher)) {
+        let has_level_3 = self.shared.centers.current().level >= crate::contact::LEVEL;
+        for name in index_names(&head, has_level_3.then_some(&self.shared.hasher)) {
             rows.push(record::index(&name, &month, head.started, &id, 1));
         }
         rows.extend(undelivered_rows(&head));
-        rows
+        if has_level_3 { self.shared.list_writer.place(rows) } else { rows }
     }
 
     /// The head is stored as of this event. The change row follows it, so that consumers find that head.

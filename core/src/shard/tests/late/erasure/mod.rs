@@ -2,6 +2,7 @@
 
 mod contacts;
 mod interrupted;
+mod level_rise;
 mod states;
 mod store;
 
@@ -17,10 +18,11 @@ use crate::session::event::Notice;
 use crate::session::input::Act;
 use crate::shard::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
 use crate::shard::api::{RecordQuery, RequestError, Wait, place};
-use crate::shard::start;
 use crate::shard::tests::delivery::until;
 use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
+use crate::shard::{Shards, start};
 use crate::store::erasure::Marker;
+use crate::store::monthly::ListWriter;
 use crate::store::reading;
 use crate::store::rows::Table;
 use crate::types::file::FileId;
@@ -62,6 +64,7 @@ struct Owner {
     connection: Arc<Connection>,
     files: Arc<Files>,
     clock: Arc<Clock>,
+    list_writer: Arc<ListWriter>,
 }
 
 impl Owner {
@@ -81,11 +84,12 @@ impl Owner {
 
     async fn on(store: Arc<Store>, files: Arc<Files>, clock: Arc<Clock>) -> Self {
         let connection = Connection::new(store.clone());
-        let router = start(clock.runtime(), connection.clone(), SHARDS).await.unwrap().router;
+        let Shards { router, list_writer, .. } =
+            start(clock.runtime(), connection.clone(), SHARDS).await.unwrap();
         let node = Node { router, store: store.rows.clone() };
         let ports = ErasurePorts { node: "one".into(), files: files.clone(), index: Arc::new(NoIndex) };
         node.router.support_erasure(ports);
-        Self { eraser: node.router.eraser(), node, store, connection, files, clock }
+        Self { eraser: node.router.eraser(), node, store, connection, files, clock, list_writer }
     }
 
     async fn successor(&self) -> Self {

@@ -87,7 +87,7 @@ impl Prepared {
         let Erasure { shared, request, .. } = &self.erasure;
         match request.journal {
             JournalId::Session(session) => {
-                let unit = self.replace_head(session).await;
+                let unit = self.replace_head(session).await.map_err(|_| RequestError::Unknown)?;
                 self.announce(unit).await;
                 self.delete_files(session).await?;
             }
@@ -101,13 +101,13 @@ impl Prepared {
     }
 
     /// Deletes the rows that only the head can name, stores the stub, and returns the conversation's unit.
-    async fn replace_head(&self, session: SessionId) -> String {
+    async fn replace_head(&self, session: SessionId) -> Result<String, ReadError> {
         let heads = &self.inventory.heads;
         let mut deletes = Vec::new();
-        for delete in heads.iter().flat_map(|head| self.index_deletes(head)) {
-            if !deletes.contains(&delete) {
-                deletes.push(delete);
-            }
+        for head in heads {
+            let mut more = self.index_deletes(head).await?;
+            more.retain(|delete| !deletes.contains(delete));
+            deletes.extend(more);
         }
         self.erasure.store(deletes).await;
         let imported = self.erasure.request.stub.clone();
@@ -118,19 +118,21 @@ impl Prepared {
             // An export finds markers through these lists.
             let (id, month) = (JournalId::Session(session), month(head.started));
             let names = index_names(&head, None);
-            rows.extend(names.iter().map(|name| record::index(name, &month, head.started, &id, 1)));
+            let entries = names.iter().map(|name| record::index(name, &month, head.started, &id, 1));
+            rows.extend(self.erasure.shared.list_writer.place(entries));
             rows.extend(threads::list_imported(&head));
         }
         self.erasure.store(rows).await;
-        head.unit
+        Ok(head.unit)
     }
 
     /// The deletes of the workbin row and of the index rows by contact attribute.
-    fn index_deletes(&self, head: &Head) -> Vec<Mutation> {
+    async fn index_deletes(&self, head: &Head) -> Result<Vec<Mutation>, ReadError> {
+        let shared = &self.erasure.shared;
         let entry = head.parking.as_ref().and_then(|parking| parking.entry());
-        let mut deletes = erase_attribute_rows(head, &self.erasure.shared.hasher);
+        let mut deletes = erase_attribute_rows(&*shared.rows, head, &shared.hasher).await?;
         deletes.extend(workbins::rows(head.id, entry.as_ref(), None));
-        deletes
+        Ok(deletes)
     }
 
     async fn announce(&self, unit: String) {

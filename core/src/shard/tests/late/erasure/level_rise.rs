@@ -1,0 +1,157 @@
+//! Partitions that level 3 splits: earlier and later rows are listed, paged and erased together.
+
+use bytes::Bytes;
+
+use super::{Arc, CANARY, Clock, Owner, Store, until};
+use crate::session::input::Act;
+use crate::shard::api::RecordQuery;
+use crate::shard::history::records::month;
+use crate::shard::tests::life::{accepted, auditor, birth, center, customer, live, session};
+use crate::store::changes::{List, ListWalk, Subject};
+use crate::store::contacts::Hasher;
+use crate::store::journal::record::{self, index_key, index_partition};
+use crate::store::monthly::{BUCKET, BUSY_AFTER};
+use crate::store::reading;
+use crate::store::rows::{Batch, Rows, Table};
+use crate::types::{JournalId, SessionId, Time};
+
+/// 2026-02-04T02:45:00Z, the start of a quarter hour.
+const START: Time = Time(1_770_173_100_000);
+const LANGUAGE: (&str, &str) = ("language", CANARY);
+
+impl Owner {
+    async fn at_level_1() -> Self {
+        let (store, clock) = (Store::new(true), Clock::new());
+        let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
+        store.rows.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
+        set_time(&clock, START);
+        Self::on(store, Arc::default(), clock).await
+    }
+
+    async fn raise(&self) {
+        self.node.router.apply_center(1, center() + "[contacts]\n").await.unwrap();
+    }
+
+    /// Creates conversations, two in each quarter hour.
+    async fn create_all(&self, numbers: std::ops::Range<u64>) {
+        for number in numbers {
+            set_time(&self.clock, START.plus(number * BUCKET / 2 + 1_000));
+            let mut act = birth();
+            if let Act::Create { birth, .. } = &mut act {
+                birth.contact = [(LANGUAGE.0.to_owned(), LANGUAGE.1.to_owned())].into();
+                birth.config = self.node.router.center().version;
+            }
+            accepted(&self.node.ask(&customer(), session(number), ("create", None, act)).await);
+            let reader = self.node.router.contacts();
+            until("the head", async || reader.head(session(number)).await.unwrap().is_some()).await;
+        }
+    }
+
+    /// The rest of a list, in pages of two.
+    async fn listed(&self, mut query: RecordQuery) -> Vec<SessionId> {
+        let mut all = Vec::new();
+        loop {
+            let page = self.node.router.records(auditor(), RecordQuery { limit: 2, ..query.clone() }).await;
+            let page = page.unwrap();
+            all.extend(page.heads.iter().map(|(id, _)| *id));
+            query.cursor = page.cursor;
+            if query.cursor.is_none() {
+                return all;
+            }
+        }
+    }
+
+    async fn assert_lists(&self, newest_first: &[u64]) {
+        let expected: Vec<SessionId> = newest_first.iter().copied().map(session).collect();
+        for query in [
+            RecordQuery::default(),
+            RecordQuery { service: Some("support".into()), ..RecordQuery::default() },
+            RecordQuery { contact: vec![(LANGUAGE.0.into(), LANGUAGE.1.into())], ..RecordQuery::default() },
+        ] {
+            assert_eq!(self.listed(query.clone()).await, expected, "{query:?}");
+        }
+    }
+
+    /// The numbers of entries and of pointers in a month's own partition.
+    async fn month_rows(&self, list: &str) -> (usize, usize) {
+        let partition = index_partition(list, &month(START));
+        let rows = reading::partition(&*self.store.rows, Table::RecordIndex, partition, Bytes::new()).await;
+        let (entries, pointers): (Vec<_>, Vec<_>) =
+            rows.unwrap().into_iter().partition(|row| row.clustering.len() > 8);
+        (entries.len(), pointers.len())
+    }
+
+    /// Counts enough writes to a list that the node uses buckets for it.
+    fn make_busy(&self, list: &str) {
+        let entry = record::index(list, &month(START), START, &JournalId::Session(session(0)), 1);
+        self.list_writer.place(vec![entry; BUSY_AFTER as usize]);
+    }
+}
+
+fn set_time(clock: &Arc<Clock>, at: Time) {
+    clock.set(0);
+    clock.set(at.0.cast_signed() - clock.runtime().now().0.cast_signed());
+}
+
+#[test]
+fn busy_lists_move_to_buckets_only_at_level_3_and_stay_complete() {
+    live(async {
+        let owner = Owner::at_level_1().await;
+        let language = Hasher::new(&owner.node.router.secret()).record_list(LANGUAGE.0, LANGUAGE.1);
+        ["all", "service:support", &language].into_iter().for_each(|list| owner.make_busy(list));
+        owner.create_all(0..5).await;
+        assert_eq!(owner.month_rows("all").await, (5, 0));
+        // Release 0.2.0 ends a page with the month, and the key after the last entry.
+        let third = owner.node.router.contacts().head(session(3)).await.unwrap().unwrap();
+        let key = index_key(third.started, &JournalId::Session(third.id));
+        let hex: String = key.iter().map(|byte| format!("{byte:02x}")).collect();
+        let resumed = RecordQuery { cursor: Some(format!("2026-02.{hex}00")), ..RecordQuery::default() };
+
+        // More than a page of pointers precedes the first record, as after an import.
+        let older = (1..=150).map(|quarters| Time(START.0 - quarters * BUCKET));
+        let older = older.map(|at| record::index("all", "2026-02", at, &JournalId::Session(session(99)), 1));
+        let pointers = owner.list_writer.place(older).into_iter().step_by(2).collect();
+        owner.store.rows.write(Batch { mutations: pointers }).await.unwrap();
+
+        owner.raise().await;
+        owner.create_all(5..10).await;
+        let reader = owner.node.router.contacts();
+        until("the backfill", async || {
+            owner.clock.advance(50);
+            reader.backfill().await.unwrap().is_some_and(|progress| progress.is_finished)
+        })
+        .await;
+        assert_eq!((owner.month_rows("all").await.0, owner.month_rows(&language).await), (5, (0, 5)));
+        owner.assert_lists(&[9, 8, 7, 6, 5, 4, 3, 2, 1, 0]).await;
+        assert_eq!(owner.listed(resumed).await, [2, 1, 0].map(session));
+        let walked = ListWalk::all(List::Records, START).next(&*owner.store.rows, 20).await.unwrap();
+        let expected = (0..10).rev().map(|number| Subject::Journal(JournalId::Session(session(number))));
+        assert!(walked.into_iter().map(|listed| listed.subject).eq(expected));
+
+        for number in [1, 4, 5, 8] {
+            owner.stop_and_erase(session(number)).await.unwrap();
+        }
+        owner.assert_lists(&[9, 7, 6, 3, 2, 0]).await;
+        let (entries, pointers) = (6, 5);
+        assert_eq!(owner.store.count(Table::RecordIndex, b"contact").await, entries + pointers);
+    });
+}
+
+#[test]
+fn from_level_3_on_each_text_of_the_standard_responses_has_its_own_partition() {
+    live(async {
+        let (owner, texts) = (Owner::at_level_1().await, ["first", "second", "first"]);
+        assert_eq!(owner.node.router.apply_responses(0, texts[0].into()).await, Ok(1));
+        owner.raise().await;
+        assert_eq!(owner.node.router.apply_responses(1, texts[1].into()).await, Ok(2));
+        assert_eq!(owner.node.router.apply_responses(2, texts[2].into()).await, Ok(3));
+        let partition = Bytes::from_static(b"responses");
+        let rows = reading::partition(&*owner.store.rows, Table::Config, partition, Bytes::new()).await;
+        let inline = rows.unwrap().into_iter().zip(texts).map(|(row, text)| row.value == text);
+        assert!(inline.eq([true, false, false]));
+        let router = owner.successor().await.node.router;
+        for (version, text) in (1..).zip(texts) {
+            assert_eq!(router.responses_text(version).await, Ok(Some(text.to_owned())));
+        }
+    });
+}

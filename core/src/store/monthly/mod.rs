@@ -1,0 +1,144 @@
+//! The monthly lists in `record_index`. An entry's key is its inverted time and its subject, so a list is
+//! ordered newest first.
+//!
+//! From level 3 on, a busy list continues in one *bucket* partition per quarter hour. The month's partition
+//! then holds a *pointer* row for each bucket. An entry may be in the month's partition, in its bucket or in
+//! both, so writers need not agree on which lists are busy.
+//!
+//! | Row | Partition | Clustering key |
+//! |---|---|---|
+//! | Entry | List, month | Inverted time, subject |
+//! | Pointer | List, month | Inverted last millisecond of the quarter hour |
+//! | Entry in a bucket | List, month, 0, the pointer's key | Inverted time, subject |
+
+#[cfg(test)]
+mod tests;
+mod writer;
+
+use bytes::Bytes;
+
+use super::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
+
+pub use writer::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
+
+/// Milliseconds of a list that share a bucket. Part of the storage format.
+pub const BUCKET: u64 = 900_000;
+
+/// The most buckets that one page reads.
+const BUCKETS_PER_PAGE: usize = 16;
+
+/// A pointer's key. It sorts before the entries of its quarter hour, and after all newer ones.
+type Pointer = [u8; 8];
+
+/// The pointer of the quarter hour in which an entry's key, or any other position in a list, falls.
+fn pointer(key: &[u8]) -> Pointer {
+    let inverted: Pointer = std::array::from_fn(|at| key.get(at).copied().unwrap_or(0));
+    let time = !u64::from_be_bytes(inverted);
+    (!(time - time % BUCKET).saturating_add(BUCKET - 1)).to_be_bytes()
+}
+
+fn bucket(month: &[u8], pointer: Pointer) -> Bytes {
+    [month, &[0], &pointer].concat().into()
+}
+
+/// The smallest key after this one.
+fn after(key: &[u8]) -> Bytes {
+    [key, &[0]].concat().into()
+}
+
+/// One page of a month.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ListPage {
+    /// The entries, newest first. There may be none although more follow.
+    pub rows: Vec<Row>,
+    /// The key at which the next page starts; `None` at the end of the range.
+    pub next: Option<Bytes>,
+}
+
+impl ListPage {
+    /// Adds the entries of another partition that was read from the same key, and keeps the range that is
+    /// complete in both.
+    pub fn merge(&mut self, other: Self) {
+        self.next = self.next.take().into_iter().chain(other.next).min();
+        self.rows.extend(other.rows);
+        self.rows.retain(|row| self.next.as_ref().is_none_or(|next| row.clustering < *next));
+        self.rows.sort_by(|one, other| one.clustering.cmp(&other.clustering));
+        self.rows.dedup_by(|one, other| one.clustering == other.clustering);
+    }
+}
+
+/// Reads a forward slice of a month's partition together with its buckets.
+pub async fn read(rows: &dyn Rows, month: Slice) -> Result<ListPage, ReadError> {
+    let mut page = read_partition(rows, month.clone()).await?;
+    // The pointer of a quarter hour that the slice starts in is before the slice.
+    let first = Some(pointer(&month.from)).filter(|first| first[..] < month.from[..]);
+    let listed = page.rows.iter().filter_map(|row| Pointer::try_from(&row.clustering[..]).ok());
+    let pointers: Vec<Pointer> = first.into_iter().chain(listed).collect();
+    page.rows.retain(|row| row.clustering.len() > size_of::<Pointer>());
+    let mut buckets = ListPage::default();
+    for (count, pointer) in pointers.into_iter().enumerate() {
+        let from = month.from.clone().max(Bytes::copy_from_slice(&pointer));
+        if count == BUCKETS_PER_PAGE || buckets.rows.len() >= month.limit {
+            buckets.next = Some(from);
+            break;
+        }
+        let (partition, limit) = (bucket(&month.partition, pointer), month.limit - buckets.rows.len());
+        let to = page.next.clone().or_else(|| month.to.clone());
+        let found = read_partition(rows, Slice { partition, from, to, limit, ..month.clone() }).await?;
+        buckets.rows.extend(found.rows);
+        buckets.next = found.next;
+        if buckets.next.is_some() {
+            break;
+        }
+    }
+    page.merge(buckets);
+    if let Some(excess) = page.rows.get(month.limit) {
+        page.next = Some(excess.clustering.clone());
+        page.rows.truncate(month.limit);
+    }
+    Ok(page)
+}
+
+async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadError> {
+    if slice.to.as_ref().is_some_and(|to| *to <= slice.from) {
+        return Ok(ListPage::default());
+    }
+    let page = rows.read(slice).await?;
+    let next = page.rows.last().filter(|_| page.more).map(|last| after(&last.clustering));
+    Ok(ListPage { rows: page.rows, next })
+}
+
+/// The deletes of an entry from a month, from its bucket, and from the month's clear-text form if it has one.
+///
+/// If the quarter hour has a bucket, only rows that exist are deleted from the months. A tombstone for every
+/// entry of a busy list would make them as large as they were without buckets.
+pub async fn deletes(
+    rows: &dyn Rows,
+    (month, clear): (Bytes, Option<Bytes>),
+    key: Bytes,
+    timestamp: i64,
+) -> Result<Vec<Mutation>, ReadError> {
+    let has_bucket = exists(rows, &month, &pointer(&key)).await?;
+    let mut partitions = vec![bucket(&month, pointer(&key))];
+    for partition in std::iter::once(month).chain(clear) {
+        if !has_bucket || exists(rows, &partition, &key).await? {
+            partitions.push(partition);
+        }
+    }
+    let table = Table::RecordIndex;
+    let delete = |partition| Mutation::Delete { table, partition, clustering: key.clone(), timestamp };
+    Ok(partitions.into_iter().map(delete).collect())
+}
+
+async fn exists(rows: &dyn Rows, partition: &Bytes, key: &[u8]) -> Result<bool, ReadError> {
+    let slice = Slice {
+        table: Table::RecordIndex,
+        partition: partition.clone(),
+        from: Bytes::copy_from_slice(key),
+        to: Some(after(key)),
+        limit: 1,
+        bytes: usize::MAX,
+        reverse: false,
+    };
+    Ok(!rows.read(slice).await?.rows.is_empty())
+}

@@ -1,0 +1,69 @@
+//! Detects busy lists, and moves their new entries to buckets.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use parking_lot::Mutex;
+
+use super::{bucket, pointer};
+use crate::store::rows::{Mutation, Table};
+
+/// The writes to one month of a list after which a process uses buckets.
+pub const BUSY_AFTER: u32 = 10_000;
+
+/// The most months of lists whose writes are counted at once.
+pub const TRACKED_LISTS: usize = 4_096;
+
+/// One process's counts of list writes. It may be used only from level 3 on.
+///
+/// The counts are a Misra-Gries summary. They are never too high, so the list of one customer's email address
+/// gets no pointers, which an erasure would leave behind. They are too low by at most one in
+/// [`TRACKED_LISTS`] of all writes.
+#[derive(Debug, Default)]
+pub struct ListWriter {
+    counts: Mutex<BTreeMap<Bytes, u32>>,
+}
+
+impl ListWriter {
+    /// Replaces each entry of a busy list with a pointer and an entry in the bucket, in this order. Every
+    /// write to `record_index` must be an entry of a monthly list; other mutations are returned unchanged.
+    pub fn place(&self, mutations: impl IntoIterator<Item = Mutation>) -> Vec<Mutation> {
+        let mut placed = Vec::new();
+        for mut mutation in mutations {
+            if let Mutation::Put { table: Table::RecordIndex, partition, clustering, .. } = &mut mutation
+                && self.count(partition) > BUSY_AFTER
+            {
+                let pointer = pointer(clustering);
+                placed.push(Mutation::Put {
+                    table: Table::RecordIndex,
+                    partition: partition.clone(),
+                    clustering: Bytes::copy_from_slice(&pointer),
+                    value: Bytes::from_static(&[1]),
+                    timestamp: 1,
+                });
+                *partition = bucket(partition, pointer);
+            }
+            placed.push(mutation);
+        }
+        placed
+    }
+
+    /// Counts a write, and returns the month's count.
+    fn count(&self, month: &Bytes) -> u32 {
+        let mut counts = self.counts.lock();
+        if let Some(count) = counts.get_mut(month) {
+            // The limit lets past months leave the summary.
+            *count = (*count + 1).min(2 * BUSY_AFTER);
+            return *count;
+        }
+        if counts.len() < TRACKED_LISTS {
+            counts.insert(month.clone(), 1);
+            return 1;
+        }
+        counts.retain(|_, count| {
+            *count -= 1;
+            *count > 0
+        });
+        0
+    }
+}
