@@ -1,6 +1,7 @@
 # Alerts for current user impact come first, then early warnings. Each alert has a heading in
 # docs/runbook/alerts.md. `critical` should page; `warning` can wait for working hours.
 # A cluster is one namespace and one job: scrape its nodes and edges as a single job.
+# The chart's monitoring.rules.overrides can replace the number that ends an expression, so put it last.
 groups:
   - name: holdfast-now
     rules:
@@ -65,6 +66,49 @@ groups:
           summary: Customers are waiting in a queue that no agent is serving.
           description: '{{ $value }} waiting in {{ $labels.queue }}; none was accepted for 15 minutes.'
           runbook_url: docs/runbook/alerts.md#holdfastqueuestuck
+      - alert: HoldfastServiceLevelLow
+        # The range bridges a failover of the maintenance task.
+        expr: |-
+          100 * sum by (namespace, job, queue) (last_over_time(holdfast_service_level_waits{result="in_time"}[2m]))
+            / sum by (namespace, job, queue) (last_over_time(holdfast_service_level_waits[2m]))
+            < max by (namespace, job, queue) (last_over_time(holdfast_service_level_target_percent[2m]))
+          and sum by (namespace, job, queue) (max by (namespace, job, queue, result) (last_over_time(holdfast_service_level_waits[2m]))) >= 20
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A queue is below its service level target.
+          description: '{{ $value | printf "%.0f" }} % of the recent waits in {{ $labels.queue }} were answered in time.'
+          runbook_url: docs/runbook/alerts.md#holdfastservicelevellow
+      - alert: HoldfastDeliveryBacklog
+        expr: time() - min by (namespace, job, kind, name) (holdfast_delivery_oldest_timestamp_seconds > 0) > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Deliveries to a channel, webhook or push service are delayed.
+          description: 'The oldest delivery to the {{ $labels.kind }} {{ $labels.name }} has waited {{ $value | humanizeDuration }}.'
+          runbook_url: docs/runbook/alerts.md#holdfastdeliverybacklog
+      - alert: HoldfastUndeliverable
+        expr: |-
+          sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome="failed"}[30m])) >= 10
+          and sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome="failed"}[30m]))
+            / sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome=~"sent|possibly_duplicated|failed"}[30m])) > 0.2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Many deliveries to a destination are failing permanently.
+          description: '{{ $value | printf "%.0f" }} deliveries to the {{ $labels.kind }} {{ $labels.name }} failed within 30 minutes.'
+          runbook_url: docs/runbook/alerts.md#holdfastundeliverable
+      - alert: HoldfastChannelRequestsRejected
+        expr: |-
+          sum by (namespace, job, channel) (increase(holdfast_channel_requests_total{outcome!="ok"}[15m])) >= 10
+          and sum by (namespace, job, channel) (increase(holdfast_channel_requests_total{outcome!="ok"}[15m]))
+            / sum by (namespace, job, channel) (increase(holdfast_channel_requests_total[15m])) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Webhook requests to a channel are being rejected, so customers' messages may not arrive.
+          description: '{{ $value | printf "%.0f" }} requests to {{ $labels.channel }} were rejected within 15 minutes.'
+          runbook_url: docs/runbook/alerts.md#holdfastchannelrequestsrejected
   - name: holdfast-soon
     rules:
       - alert: HoldfastNotReady
@@ -213,14 +257,31 @@ groups:
           summary: A search index is out of date.
           description: 'The index of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind.'
           runbook_url: docs/runbook/alerts.md#holdfastsearchbehind
+      - alert: HoldfastSearchDiskFilling
+        expr: holdfast_search_free_bytes > 0 and predict_linear(holdfast_search_free_bytes[1d], 3 * 86400) < 0
+        for: 2h
+        labels: {severity: warning}
+        annotations:
+          summary: A search index will run out of disk space within three days.
+          description: '{{ $value | humanize1024 }}B are left for the index of {{ $labels.instance }}.'
+          runbook_url: docs/runbook/alerts.md#holdfastsearchdiskfilling
       - alert: HoldfastExportLate
-        expr: max by (namespace, job) (holdfast_export_age_seconds) > 26 * 3600
+        expr: max by (namespace, job) (holdfast_export_age_seconds) > 93600
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: The nightly export is overdue.
           description: 'The export of {{ $labels.job }} was last complete {{ $value | humanizeDuration }} ago.'
           runbook_url: docs/runbook/alerts.md#holdfastexportlate
+      - alert: HoldfastErasureFailing
+        # The subquery bridges a failover of the maintenance task.
+        expr: max_over_time((max by (namespace, job) (holdfast_erasures_failing))[5m:1m]) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: An erasure request keeps failing.
+          description: '{{ $value }} erasure requests of {{ $labels.job }} failed at their last attempt.'
+          runbook_url: docs/runbook/alerts.md#holdfasterasurefailing
       - alert: HoldfastErasureStuck
         # The subquery bridges a failover of the maintenance task.
         expr: max_over_time((max by (namespace, job) (holdfast_erasures_open))[5m:1m]) > 0

@@ -337,6 +337,96 @@ tests:
         eval_time: 1460m
         exp_samples:
           - {labels: '{alertname="HoldfastErasureStuck", severity="warning", job="bad"}', value: 1}
+  - name: a queue misses its own target across a failover; others meet a lower one, or have too few waits
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_service_level_waits{instance="1",job="bad",queue="gold",result="in_time"}', values: 85+0x10 stale}
+      - {series: 'holdfast_service_level_waits{instance="1",job="bad",queue="gold",result="missed"}', values: 15+0x10 stale}
+      - {series: 'holdfast_service_level_target_percent{instance="1",job="bad",queue="gold"}', values: 90+0x10 stale}
+      - {series: 'holdfast_service_level_waits{instance="2",job="bad",queue="gold",result="in_time"}', values: _x12 85+0x20}
+      - {series: 'holdfast_service_level_waits{instance="2",job="bad",queue="gold",result="missed"}', values: _x12 15+0x20}
+      - {series: 'holdfast_service_level_target_percent{instance="2",job="bad",queue="gold"}', values: _x12 90+0x20}
+      - {series: 'holdfast_service_level_waits{instance="1",job="good",queue="shop",result="in_time"}', values: 85+0x30}
+      - {series: 'holdfast_service_level_waits{instance="1",job="good",queue="shop",result="missed"}', values: 15+0x30}
+      - {series: 'holdfast_service_level_target_percent{instance="1",job="good",queue="shop"}', values: 80+0x30}
+      - {series: 'holdfast_service_level_waits{instance="1",job="good",queue="night",result="in_time"}', values: 1+0x30}
+      - {series: 'holdfast_service_level_waits{instance="1",job="good",queue="night",result="missed"}', values: 9+0x30}
+      - {series: 'holdfast_service_level_target_percent{instance="1",job="good",queue="night"}', values: 80+0x30}
+      - {series: 'holdfast_service_level_waits{instance="1",job="good",queue="idle",result="in_time"}', values: 0+0x30}
+      - {series: 'holdfast_service_level_waits{instance="1",job="good",queue="idle",result="missed"}', values: 0+0x30}
+      - {series: 'holdfast_service_level_target_percent{instance="1",job="good",queue="idle"}', values: 80+0x30}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="HoldfastServiceLevelLow", severity="warning", job="bad"}', value: 1}
+  - name: the oldest delivery on one node stays, or a backlog keeps moving
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_delivery_oldest_timestamp_seconds{kind="channel",name="wa",instance="1",job="bad"}', values: 60+0x30}
+      - {series: 'holdfast_delivery_oldest_timestamp_seconds{kind="channel",name="wa",instance="2",job="bad"}', values: 0+0x30}
+      - {series: 'holdfast_delivery_oldest_timestamp_seconds{kind="channel",name="wa",instance="1",job="good"}', values: 1+55x30}
+      - {series: 'holdfast_delivery_oldest_timestamp_seconds{kind="channel",name="wa",instance="2",job="good"}', values: 0+0x30}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="HoldfastDeliveryBacklog", severity="warning", job="bad"}', value: 1}
+  - name: a provider rejects many messages, a small share of them, or a few of very few
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="failed",job="bad"}', values: 0+2x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="sent",job="bad"}', values: 0+4x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="retrying",job="bad"}', values: 0+50x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="failed",job="good"}', values: 0+2x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="sent",job="good"}', values: 0+40x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="sms",outcome="failed",job="good"}', values: 0+0x20 3+0x40}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="HoldfastUndeliverable", severity="warning", job="bad"}', value: 1}
+  - name: a channel has the wrong secret, or gets a few forged requests
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_channel_requests_total{channel="wa",outcome="signature_bad",job="bad"}', values: 0+5x60}
+      - {series: 'holdfast_channel_requests_total{channel="wa",outcome="signature_bad",job="good"}', values: 0+5x60}
+      - {series: 'holdfast_channel_requests_total{channel="wa",outcome="ok",job="good"}', values: 0+50x60}
+      - {series: 'holdfast_channel_requests_total{channel="sms",outcome="signature_bad",job="good"}', values: 0+0x15 4+0x40}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HoldfastChannelRequestsRejected", severity="warning", job="bad"}', value: 1}
+  - name: the volume of a search index fills quickly or slowly
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_search_free_bytes{instance="1",job="bad"}', values: 1000000000-500000x200}
+      - {series: 'holdfast_search_free_bytes{instance="1",job="good"}', values: 1000000000-5000x200}
+      - {series: 'holdfast_search_free_bytes{instance="edge",job="good"}', values: 0+0x200}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="HoldfastSearchDiskFilling", severity="warning", job="bad"}', value: 1}
+  - name: an erasure keeps failing across a failover, fails briefly, or waits for a hold
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_erasures_failing{instance="1",job="bad"}', values: 1+0x20 0+0x40}
+      - {series: 'holdfast_erasures_failing{instance="2",job="bad"}', values: 0+0x22 1+0x40}
+      - {series: 'holdfast_erasures_failing{instance="1",job="good"}', values: 0+0x30 1+0x5 0+0x30}
+      - {series: 'holdfast_erasures_held{instance="1",job="good"}', values: 1+0x60}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="HoldfastErasureFailing", severity="warning", job="bad"}', value: 1}
   - name: retention is paused, and audit entries are dropped
     interval: 1m
     input_series:

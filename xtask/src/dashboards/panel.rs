@@ -225,9 +225,9 @@ impl Board {
                 (COLUMNS, 1),
             );
             y += 1;
-            let width = COLUMNS / row.panels.len().max(1);
+            let left = |at: usize| at * COLUMNS / row.panels.len();
             for (at, panel) in row.panels.iter().enumerate() {
-                place(panel.json(self.labels()), (at * width, y), (width, panel.height()));
+                place(panel.json(self.labels()), (left(at), y), (left(at + 1) - left(at), panel.height()));
             }
             y += row.panels.iter().map(Panel::height).max().unwrap_or(0);
         }

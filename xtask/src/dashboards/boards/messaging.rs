@@ -1,6 +1,14 @@
 //! Messaging channels, event webhooks and notifications.
 
-use crate::dashboards::panel::{Board, Row, lines, number, stack};
+use crate::dashboards::panel::{Board, Panel, Row, lines, number, stack};
+
+/// Also on the overview.
+pub const OLDEST_DELIVERY: Panel = number(
+    ("Oldest delivery", "s"),
+    "How long the oldest pending delivery to any channel, webhook or push service has been due.",
+    &[("clamp_min(time() - min(holdfast_delivery_oldest_timestamp_seconds > 0), 0) or vector(0)", "")],
+)
+.red_from(600.0);
 
 pub const BOARD: Board = Board {
     name: "messaging",
@@ -16,6 +24,7 @@ pub const BOARD: Board = Board {
                     "Conversations with events that a destination has not received yet.",
                     &[("sum(holdfast_deliveries_pending)", "")],
                 ),
+                OLDEST_DELIVERY,
                 number(
                     ("Failed", "none"),
                     "Deliveries that failed permanently in the selected range.",
@@ -58,6 +67,24 @@ pub const BOARD: Board = Board {
             ],
         },
         Row {
+            title: "Backlog",
+            panels: &[
+                lines(
+                    ("Pending", "none"),
+                    "Conversations with undelivered events, by destination.",
+                    &[("sum by (kind, name) (holdfast_deliveries_pending)", "{{kind}} {{name}}")],
+                ),
+                lines(
+                    ("Age of the oldest", "s"),
+                    "How long each destination's oldest pending delivery has been due. It fails after `retry_for`.",
+                    &[(
+                        "max by (kind, name) (clamp_min(time() - holdfast_delivery_oldest_timestamp_seconds, 0) * (holdfast_delivery_oldest_timestamp_seconds > bool 0))",
+                        "{{kind}} {{name}}",
+                    )],
+                ),
+            ],
+        },
+        Row {
             title: "Outbound",
             panels: &[
                 stack(
@@ -67,11 +94,6 @@ pub const BOARD: Board = Board {
                         "sum by (name, outcome) (rate(holdfast_deliveries_total[$__rate_interval])) * 60",
                         "{{name}} {{outcome}}",
                     )],
-                ),
-                lines(
-                    ("Pending", "none"),
-                    "Conversations with undelivered events, by destination.",
-                    &[("sum by (kind, name) (holdfast_deliveries_pending)", "{{kind}} {{name}}")],
                 ),
                 lines(
                     ("Needs attention", "none"),

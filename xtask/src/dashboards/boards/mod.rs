@@ -6,18 +6,20 @@ mod messaging;
 mod node;
 mod overview;
 mod ownership;
+mod records;
 mod routing;
 mod sends;
 
 use super::panel::Board;
 
 /// All of them, in the order of the documentation.
-pub const ALL: [Board; 7] = [
+pub const ALL: [Board; 8] = [
     overview::BOARD,
     sends::BOARD,
     ownership::BOARD,
     routing::BOARD,
     messaging::BOARD,
+    records::BOARD,
     cassandra::BOARD,
     node::BOARD,
 ];

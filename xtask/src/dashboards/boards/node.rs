@@ -86,55 +86,5 @@ pub const BOARD: Board = Board {
                 .quiet("nodes on Cassandra do not report free space"),
             ],
         },
-        Row {
-            title: "Reports and search",
-            panels: &[
-                lines(
-                    ("Statistics lag", "s"),
-                    "How far reports are behind. One node runs the maintenance task; the others show 0.",
-                    &[("holdfast_statistics_behind_seconds", "{{instance}}")],
-                ),
-                lines(
-                    ("Search lag", "s"),
-                    "How far each node's search index is behind.",
-                    &[("holdfast_search_behind_seconds", "{{instance}}")],
-                ),
-                lines(
-                    ("Export age", "s"),
-                    "Time since the nightly export was last up to date; 0 without an export.",
-                    &[("holdfast_export_age_seconds", "{{instance}}")],
-                ),
-                lines(
-                    ("Repaired statistics", "none"),
-                    "Rows that the nightly check rewrote in the last day. Repairs can point to a wrong clock.",
-                    &[("increase(holdfast_statistics_repairs_total[1d])", "{{instance}}")],
-                ),
-            ],
-        },
-        Row {
-            title: "Erasure, retention and audit",
-            panels: &[
-                lines(
-                    ("Open erasure requests", "none"),
-                    "Requests that are still running, on the node that runs the maintenance task.",
-                    &[("holdfast_erasures_open", "{{instance}}")],
-                ),
-                lines(
-                    ("Erased in the last hour", "none"),
-                    "Conversations, contacts and agents' days that were erased, on request or by retention.",
-                    &[("sum by (kind, why) (increase(holdfast_erased_total[1h]))", "{{kind}}, {{why}}")],
-                ),
-                lines(
-                    ("Retention paused", "none"),
-                    "1 while retention waits for an admin to confirm the date.",
-                    &[("holdfast_retention_paused", "{{instance}}")],
-                ),
-                lines(
-                    ("Dropped audit entries", "none"),
-                    "Entries about access that did not fit into a node's queue in the last hour.",
-                    &[("increase(holdfast_audit_dropped_total[1h])", "{{instance}}")],
-                ),
-            ],
-        },
     ],
 };

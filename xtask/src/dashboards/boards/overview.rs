@@ -1,5 +1,6 @@
 //! Whether all is well, and where to look if not.
 
+use super::{messaging, records, routing};
 use crate::dashboards::panel::{Board, Row, lines, number, stack, times};
 
 pub const BOARD: Board = Board {
@@ -44,6 +45,15 @@ pub const BOARD: Board = Board {
                     &[(r#"count(ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"}) or vector(0)"#, "")],
                 )
                 .red_from(1.0),
+            ],
+        },
+        Row {
+            title: "Queues, deliveries and background work",
+            panels: &[
+                routing::QUEUES_BELOW_TARGET,
+                messaging::OLDEST_DELIVERY,
+                records::SEARCH_BEHIND,
+                records::FAILING_ERASURES,
             ],
         },
         Row {

@@ -1,6 +1,17 @@
 //! How long customers wait for an agent, and what becomes of offers.
 
-use crate::dashboards::panel::{Board, Row, lines, number, stack};
+use crate::dashboards::panel::{Board, Panel, Row, lines, number, stack};
+
+/// Also on the overview.
+pub const QUEUES_BELOW_TARGET: Panel = number(
+    ("Queues below target", "none"),
+    "Queues whose service level in about the last hour is below their `service_level_target`.",
+    &[(
+        r#"count(100 * sum by (queue) (holdfast_service_level_waits{result="in_time"}) / sum by (queue) (holdfast_service_level_waits) < max by (queue) (holdfast_service_level_target_percent)) or vector(0)"#,
+        "",
+    )],
+)
+.red_from(1.0);
 
 pub const BOARD: Board = Board {
     name: "routing",
@@ -16,6 +27,7 @@ pub const BOARD: Board = Board {
                     "Sessions waiting for an agent.",
                     &[("sum(holdfast_queue_waiting)", "")],
                 ),
+                QUEUES_BELOW_TARGET,
                 number(
                     ("Answered within a minute", "percentunit"),
                     "Share of all waits in the selected range, including abandoned ones.",
@@ -39,6 +51,28 @@ pub const BOARD: Board = Board {
                         r#"sum(increase(holdfast_offers_total{outcome="accepted"}[$__range])) / sum(increase(holdfast_offers_total[$__range]))"#,
                         "",
                     )],
+                ),
+            ],
+        },
+        Row {
+            title: "Service level",
+            panels: &[
+                lines(
+                    ("Service level and target", "percentunit"),
+                    "Share of waits that were answered within the queue's `service_level`, as in a report on \
+                     the current quarter hour and the hour before it.",
+                    &[
+                        (
+                            r#"sum by (queue) (holdfast_service_level_waits{result="in_time"}) / sum by (queue) (holdfast_service_level_waits)"#,
+                            "{{queue}}",
+                        ),
+                        ("max by (queue) (holdfast_service_level_target_percent) / 100", "{{queue}} target"),
+                    ],
+                ),
+                stack(
+                    ("Waits that missed it", "none"),
+                    "Waits in the same period that were answered late, abandoned or timed out, by queue.",
+                    &[(r#"max by (queue) (holdfast_service_level_waits{result="missed"})"#, "{{queue}}")],
                 ),
             ],
         },
@@ -100,7 +134,8 @@ pub const BOARD: Board = Board {
                         "sum by (mode, result) (rate(holdfast_consults_total[$__rate_interval])) * 60",
                         "{{mode}} {{result}}",
                     )],
-                ),
+                )
+                .quiet("no agent has invited a colleague"),
                 lines(
                     ("Parked and woken", "cpm"),
                     "Conversations parked per minute, and those that woke, by cause.",

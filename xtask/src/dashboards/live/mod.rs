@@ -2,6 +2,7 @@
 //! whether there is data; whether a figure is right is the tests' part.
 
 mod graph;
+mod messaging;
 mod picture;
 mod prometheus;
 mod seen;
@@ -11,6 +12,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
+use crate::bench::machine::now;
 use crate::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
 use crate::cluster::Program;
 use crate::cluster::plan::Plan;
@@ -19,6 +21,7 @@ use crate::cluster::store::Store;
 use crate::cluster::whole::{Cluster, Guard};
 use crate::drill::play::{People, Play};
 use crate::load::center;
+use crate::providers::Simulator;
 use crate::step;
 use prometheus::{PROMETHEUS, Prometheus};
 
@@ -28,6 +31,8 @@ const FIRST: u8 = 181;
 const NAME: &str = "dashboards";
 /// The node that is killed.
 const VICTIM: u8 = 2;
+/// The interval at which new customers write on the channels.
+const CUSTOMER_EVERY: Duration = Duration::from_secs(3);
 
 /// Ask every panel's query of a real cluster.
 #[derive(Debug, clap::Args)]
@@ -55,12 +60,15 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let (store, _servers) = store()?;
     store.prepare(&binary, true)?;
     let people = people();
-    let cluster = start((&folder, &people), Plan::draw(folder.join("cluster"), (binary, store), 3)?)?;
+    let simulator = Simulator::start(&args.program.simulator()?, 0, 1)?;
+    let plan = Plan::draw(folder.join("cluster"), (binary, store), 3)?;
+    let cluster = start((&folder, &people), plan, &messaging::configuration(&simulator)?)?;
+    simulator.connect(cluster.0.edges().map(|edge| edge.slot.public()))?;
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
     let targets: Vec<_> = nodes.map(|node| (node.slot.name(), node.slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets)?;
     let from = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
-    converse(args, &cluster.0, (&people, &folder))?;
+    converse(args, &cluster.0, (&people, &folder), &simulator)?;
     prometheus.comes("holdfast:slo_budget:left30d")?;
     let to = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     let seen = seen::judge(&prometheus, (from, to))?;
@@ -97,7 +105,7 @@ fn store() -> anyhow::Result<(Store, Option<crate::cassandra::Guard>)> {
 }
 
 /// Three nodes that speak TLS to each other, and an edge in front of them.
-fn start((folder, people): (&Path, &People), mut plan: Plan) -> anyhow::Result<Guard> {
+fn start((folder, people): (&Path, &People), mut plan: Plan, tables: &str) -> anyhow::Result<Guard> {
     if let Some(left) = Plan::kept(&plan.folder)? {
         // Of a run that was killed.
         let left = Cluster::of(left, true);
@@ -108,6 +116,7 @@ fn start((folder, people): (&Path, &People), mut plan: Plan) -> anyhow::Result<G
     plan.put_in_front(1);
     let file = folder.join("center.toml");
     center::write(&plan.binary, &file, (people.sessions, people.agents))?;
+    std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
     plan.center = std::path::absolute(file)?;
     plan.keep()?;
     eprintln!("--- start 3 nodes and an edge; logs: {}/*/node.log", plan.folder.display());
@@ -118,17 +127,35 @@ fn start((folder, people): (&Path, &People), mut plan: Plan) -> anyhow::Result<G
 }
 
 /// People chat, a node is killed and comes back, and they end.
-fn converse(args: &Args, cluster: &Cluster, (people, folder): (&People, &Path)) -> anyhow::Result<()> {
+fn converse(
+    args: &Args,
+    cluster: &Cluster,
+    (people, folder): (&People, &Path),
+    simulator: &Simulator,
+) -> anyhow::Result<()> {
     let time = Duration::from_secs(args.seconds);
     let mut play = Play::start(cluster, (people, None), &folder.join("history.jsonl"))?;
     play.acknowledges(cluster, f64::from(people.sessions))?;
-    play.wait(time)?;
+    let mut customers = 0;
+    let mut chat = |time: Duration| {
+        let began = now();
+        while began.elapsed() < time {
+            customers += 1;
+            messaging::write(simulator, customers)?;
+            play.wait(CUSTOMER_EVERY)?;
+        }
+        anyhow::Ok(())
+    };
+    chat(time / 2)?;
+    messaging::set_outage(simulator, true)?;
+    chat(time / 2)?;
+    messaging::set_outage(simulator, false)?;
     eprintln!("--- SIGKILL for node {VICTIM}");
     cluster.node(VICTIM)?.kill()?;
-    play.wait(time / 2)?;
+    chat(time / 2)?;
     cluster.start(VICTIM)?;
     ready::wait(cluster)?;
-    play.wait(time)?;
+    chat(time)?;
     let (is_ok, verdict) = play.end()?;
     ensure!(is_ok, "{verdict}");
     eprintln!("    {verdict}");
