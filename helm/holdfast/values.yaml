@@ -85,6 +85,7 @@ search:
   # not allow adding it to an existing StatefulSet; see the chart's README.
   persistence:
     enabled: false
+    # Indexing pauses when less than 512 MiB (twice store.reserve) is free.
     size: 8Gi
     storageClass: ""
 
@@ -264,6 +265,13 @@ networkPolicy:
   staff: []
   # All pods of this Kubernetes cluster.
   ops: [{namespaceSelector: {}}]
+  # Outbound connections are not restricted unless this is enabled. DNS and the peer port are then allowed, and
+  # everything else needs a NetworkPolicy egress rule here. The chart's README lists the destinations.
+  egress:
+    enabled: false
+    # For nodes and learners.
+    nodes: []
+    edges: []
 
 # Objects for the Prometheus operator and for Grafana.
 monitoring:
@@ -277,6 +285,9 @@ monitoring:
     labels: {}
     # Names of alerts to omit.
     disabled: []
+    # Changes to alerts, by name: `threshold`, `for` and `labels`. The chart's README lists the thresholds.
+    # For example {HoldfastDeliveryBacklog: {threshold: 120, for: 2m, labels: {severity: critical}}}.
+    overrides: {}
     # URL prefix for the runbook path in each alert: where you host the docs/ folder of this repository.
     runbooks: ""
   dashboards:

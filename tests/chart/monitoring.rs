@@ -1,5 +1,7 @@
 //! Rules and dashboards reach the cluster as their files say.
 
+use serde_json::json;
+
 use super::support::{copy, each, list, tools};
 
 const RULES: &str = "\
@@ -40,6 +42,37 @@ fn a_runbook_is_found_where_the_documents_are() {
     let objects = tools.render_chart(chart.path(), &["--set", wanted]);
     let alert = &objects.one("PrometheusRule", "chat-holdfast-extra")["spec"]["groups"][0]["rules"][1];
     assert_eq!(alert["annotations"]["runbook_url"], "https://git.example.com/holdfast/docs/a.md#loud");
+}
+
+#[test]
+fn overrides_change_only_what_they_name() {
+    let Some(tools) = tools() else { return };
+    let alerts = |values: &str| {
+        let objects = tools.render(&["--set", "monitoring.rules.enabled=true", "--set-json", values]);
+        let groups = list(&objects.one("PrometheusRule", "chat-holdfast-alerts")["spec"]["groups"]);
+        groups.iter().flat_map(|group| list(&group["rules"]).to_vec()).collect::<Vec<_>>()
+    };
+    // `null` is what `helm upgrade --reuse-values` passes from an earlier release.
+    let mut expected = alerts("monitoring.rules.overrides=null");
+    let mut overrides = serde_json::Map::new();
+    for (name, default, threshold) in [
+        ("HoldfastDeliveryBacklog", "600", 120.0),
+        ("HoldfastUndeliverable", "0.2", 0.05),
+        ("HoldfastChannelRequestsRejected", "0.5", 0.0),
+        ("HoldfastServiceLevelLow", "20", 5.0),
+        ("HoldfastSearchBehind", "900", 60.0),
+        ("HoldfastStatisticsBehind", "900", 60.0),
+        ("HoldfastExportLate", "93600", 180_000.0),
+    ] {
+        let alert = expected.iter_mut().find(|alert| alert["alert"] == name).expect(name);
+        let condition = alert["expr"].as_str().and_then(|expr| expr.strip_suffix(default)).expect(name);
+        alert["expr"] = json!(format!("{condition}{threshold}"));
+        alert["for"] = json!("2m");
+        alert["labels"]["team"] = json!("chat");
+        overrides
+            .insert(name.into(), json!({"threshold": threshold, "for": "2m", "labels": {"team": "chat"}}));
+    }
+    assert_eq!(alerts(&format!("monitoring.rules.overrides={}", json!(overrides))), expected);
 }
 
 #[test]

@@ -6,7 +6,7 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Values on top of a cluster's, and what the refusal says.
-const OF_A_CLUSTER: [(&str, &str); 24] = [
+const OF_A_CLUSTER: [(&str, &str); 29] = [
     ("cassandra.contactPoints=null", "cassandra.contactPoints is missing"),
     ("cassandra.datacenter=", "nodetool status"),
     ("center.secretName=", "kubectl create secret generic holdfast-center --from-file=center.toml"),
@@ -37,6 +37,14 @@ const OF_A_CLUSTER: [(&str, &str); 24] = [
     ("settings.export.url=s3://a,export.existingClaim=b", "either export.existingClaim or"),
     ("services.public.externalTrafficPolicy=Local", "requires the type NodePort or LoadBalancer"),
     ("serviceAccount.name=a,serviceAccount.annotations.b=c", "either name or annotations"),
+    ("networkPolicy.egress.enabled=true", "could not reach Cassandra"),
+    ("networkPolicy.egress.enabled=true,networkPolicy.enabled=false", "requires networkPolicy.enabled"),
+    ("monitoring.rules.enabled=true,monitoring.rules.overrides.Typo.for=1m", "unknown alert Typo"),
+    (
+        "monitoring.rules.enabled=true,monitoring.rules.overrides.HoldfastAbsent.threshold=1",
+        "has no threshold",
+    ),
+    ("monitoring.rules.overrides.HoldfastSearchBehind.threshold=high", "threshold"),
 ];
 
 /// Values on top of the defaults, and what the refusal says.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::support::{Objects, Pod, each, for_each_shape, list, tools};
 
@@ -73,6 +73,27 @@ fn a_policy_says_of_every_port_who_may_connect() {
             }
         }
     });
+}
+
+#[test]
+fn egress_is_open_by_default_and_otherwise_limited_to_dns_peers_and_the_pools_rules() {
+    let Some(tools) = tools() else { return };
+    let whole = super::support::chart().join("ci/whole-values.yaml").display().to_string();
+    let policies = |values: &str| {
+        let objects = tools.render(&["--values", &whole, "--set", values]);
+        ["node", "edge"]
+            .map(|pool| objects.one("NetworkPolicy", &format!("chat-holdfast-{pool}"))["spec"].clone())
+    };
+    for policy in policies("networkPolicy.egress=null") {
+        assert_eq!((&policy["policyTypes"], &policy["egress"]), (&json!(["Ingress"]), &Value::Null));
+    }
+    let [nodes, edges] = policies("networkPolicy.egress.edges[0].ports[0].port=4318");
+    for (policy, expected) in [(&nodes, json!([53, 7083, 9042, 443])), (&edges, json!([53, 7083, 4318]))] {
+        let ports: Value =
+            list(&policy["egress"]).iter().map(|rule| rule["ports"][0]["port"].clone()).collect();
+        assert_eq!((&policy["policyTypes"], ports), (&json!(["Ingress", "Egress"]), expected));
+        assert_eq!(policy["egress"][1]["to"], json!([{"podSelector": nodes["podSelector"]}]));
+    }
 }
 
 #[test]

@@ -44,9 +44,19 @@ gateway:
 networkPolicy:
   staff: [{ipBlock: {cidr: 10.0.0.0/8}}]
   ops: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
+  egress:
+    enabled: true
+    nodes:
+      - to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: cassandra}}}]
+        ports: [{port: 9042}]
+      - ports: [{port: 443}, {port: 6443}, {port: 2775}]
 monitoring:
   serviceMonitor: {enabled: true}
-  rules: {enabled: true, disabled: [HoldfastWatchdog]}
+  rules:
+    enabled: true
+    disabled: [HoldfastWatchdog]
+    overrides:
+      HoldfastDeliveryBacklog: {threshold: 120, for: 2m, labels: {severity: critical}}
   dashboards: {enabled: true, annotations: {grafana_folder: Chat}}
 extraObjects:
   - apiVersion: v1

@@ -58,6 +58,13 @@
 {{- $found = append $found (printf "services.%s.externalTrafficPolicy requires the type NodePort or LoadBalancer." $door) -}}
 {{- end -}}
 {{- end -}}
+{{- if (.Values.networkPolicy.egress).enabled -}}
+{{- if not .Values.networkPolicy.enabled -}}
+{{- $found = append $found "networkPolicy.egress requires networkPolicy.enabled." -}}
+{{- else if and (eq .Values.store "cassandra") (not .Values.networkPolicy.egress.nodes) -}}
+{{- $found = append $found "networkPolicy.egress.nodes is empty, so the nodes could not reach Cassandra. Add a rule for its port, usually 9042." -}}
+{{- end -}}
+{{- end -}}
 {{- if and (.Values.serviceAccount).name (.Values.serviceAccount).annotations -}}
 {{- $found = append $found "serviceAccount: set either name or annotations. The chart does not change an existing ServiceAccount." -}}
 {{- end -}}

@@ -1,6 +1,9 @@
 {{/* The rules of rules/*.yaml, which promtool checks as they are. */}}
 {{- if .Values.monitoring.rules.enabled }}
 {{- $wanted := .Values.monitoring.rules }}
+{{- $overrides := $wanted.overrides | default dict }}
+{{- $unused := keys $overrides }}
+{{- $threshold := "([<>]=?) [0-9.]+$" }}
 {{- range $path, $_ := .Files.Glob "rules/*.yaml" }}
 {{- $groups := list }}
 {{- range ($.Files.Get $path | fromYaml).groups }}
@@ -8,6 +11,16 @@
 {{- range .rules }}
 {{- if and $wanted.runbooks .annotations }}
 {{- $_ := set .annotations "runbook_url" (print $wanted.runbooks .annotations.runbook_url) }}
+{{- end }}
+{{- $rule := . }}
+{{- $unused = without $unused .alert }}
+{{- with get $overrides (.alert | default "") }}
+{{- if hasKey . "threshold" }}
+{{- if not (regexMatch $threshold $rule.expr) }}{{ fail (printf "monitoring.rules.overrides: %s has no threshold to change." $rule.alert) }}{{ end }}
+{{- $_ := set $rule "expr" (regexReplaceAll $threshold $rule.expr (printf "${1} %v" .threshold)) }}
+{{- end }}
+{{- with .for }}{{ $_ := set $rule "for" . }}{{ end }}
+{{- with .labels }}{{ $_ := set $rule "labels" (merge (dict) . ($rule.labels | default dict)) }}{{ end }}
 {{- end }}
 {{- if not (has (.alert | default "") $wanted.disabled) }}{{ $rules = append $rules . }}{{ end }}
 {{- end }}
@@ -25,4 +38,5 @@ spec:
   groups: {{- toYaml $groups | nindent 4 }}
 {{- end }}
 {{- end }}
+{{- with $unused }}{{ fail (printf "monitoring.rules.overrides: unknown alert %s." (sortAlpha . | join ", ")) }}{{ end }}
 {{- end }}

@@ -1,4 +1,5 @@
 {{- if .Values.networkPolicy.enabled }}
+{{- $egress := .Values.networkPolicy.egress | default dict }}
 {{- range $component, $doors := dict "node" (list "public" "staff" "ops") "edge" (list "public" "ops") }}
 {{- if or (eq $component "node") $.Values.edges.enabled }}
 ---
@@ -13,7 +14,7 @@ spec:
     matchLabels:
       {{- include "holdfast.selector" $ | nindent 6 }}
       app.kubernetes.io/component: {{ $component }}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress{{ if $egress.enabled }}, Egress{{ end }}]
   ingress:
     {{- range $doors }}
     - ports: [{port: {{ . }}}]
@@ -31,6 +32,20 @@ spec:
               app.kubernetes.io/component: {{ . }}
         {{- end }}
     {{- end }}
+  {{- if $egress.enabled }}
+  egress:
+    # Any address, because some clusters have a resolver on each machine.
+    - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+    - ports: [{port: 7083}]
+      to:
+        - podSelector:
+            matchLabels:
+              {{- include "holdfast.selector" $ | nindent 14 }}
+              app.kubernetes.io/component: node
+    {{- with index $egress (printf "%ss" $component) }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
