@@ -17,6 +17,8 @@ mod silent;
 pub mod stage;
 mod upgrade;
 
+pub use channels::staff::Staff;
+
 use std::path::PathBuf;
 
 use anyhow::Context as _;

@@ -71,6 +71,9 @@ enum What {
     Node(Break),
     /// Install the chart and inject infrastructure faults under load
     Test(test::Args),
+    /// The last part of `test`, which runs in the cluster network
+    #[command(hide = true)]
+    CheckProduct(test::product::Args),
     /// Run a local program in the cluster network, where it can reach Services and pods
     Outside {
         /// The program and its arguments
@@ -141,6 +144,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             Ok(())
         }
         What::Test(args) => test::run(args),
+        What::CheckProduct(args) => test::product::run(args),
         What::Node(act) => shake(act),
         What::Outside { command } => cluster::outside(command),
     }

@@ -4,6 +4,7 @@
 mod alerts;
 mod machines;
 mod pods;
+pub mod product;
 mod release;
 mod step;
 mod told;
@@ -38,12 +39,14 @@ const AFTER: Duration = Duration::from_secs(3);
 /// Install the chart, and break what it stands on while people chat.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
-Starts the cluster if it is not running, and removes what it started. target/k8s holds all figures (k8s.json),
-a chart (k8s.svg), the history and the chart values. Exits with 1 if a limit is missed or the verdict is not ok.
+Starts the cluster if it is not running, and removes what it started. After the steps it checks search, reports,
+the admin console, a messaging channel and an erasure. target/k8s holds all figures (k8s.json), a chart
+(k8s.svg), the history and the chart values. Exits with 1 if a limit is missed or the verdict is not ok.
 
 Examples:
   cargo xtask k8s test
-  cargo xtask k8s test --step kill-leader,freeze --keep")]
+  cargo xtask k8s test --step kill-leader,freeze --keep
+  cargo xtask k8s test --binary target/release/holdfast --later target/release/holdfast-next")]
 pub struct Args {
     /// Steps to run under load [default: all]
     #[arg(long, value_enum, value_delimiter = ',', value_name = "STEP")]
@@ -60,12 +63,37 @@ pub struct Args {
     /// Use a debug build; pause limits are not checked
     #[arg(long)]
     debug: bool,
+    /// Make the image from this binary instead of building one
+    #[arg(long, value_name = "FILE", conflicts_with = "debug")]
+    binary: Option<PathBuf>,
+    /// With --binary: the binary to upgrade to, built with `--features next`
+    #[arg(long, value_name = "FILE", requires = "binary")]
+    later: Option<PathBuf>,
     /// Keep the cluster and the release afterwards
     #[arg(long)]
     keep: bool,
     /// Print every figure, not only the summary
     #[arg(long)]
     verbose: bool,
+}
+
+impl Args {
+    fn steps(&self) -> &[Step] {
+        if self.step.is_empty() { Step::value_variants() } else { &self.step }
+    }
+
+    /// The image to install, and the one to upgrade to if a step needs it.
+    fn images(&self) -> anyhow::Result<(program::Args, Option<program::Args>)> {
+        let upgrades = self.steps().contains(&Step::Upgrade);
+        let [this, next] = match (&self.binary, &self.later) {
+            (None, _) => program::Args::both(self.debug),
+            (Some(binary), later) => {
+                ensure!(later.is_some() || !upgrades, "the step `upgrade` requires --later with --binary");
+                program::Args::prebuilt(binary, later.as_ref().unwrap_or(binary))
+            }
+        };
+        Ok((this, upgrades.then_some(next)))
+    }
 }
 
 /// Does it; exits with 1 when something that was promised did not hold.
@@ -88,16 +116,17 @@ fn folder() -> anyhow::Result<PathBuf> {
 }
 
 fn test(args: &Args) -> anyhow::Result<Report> {
-    let [this, next] = program::Args::both(args.debug);
+    let (this, next) = args.images()?;
     // The later release first: both are built under one name, and tests go on with this one.
-    let images = [next, this.clone()].map(|release| Image::Holdfast(release).make());
+    let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).make());
+    let images = images.collect::<anyhow::Result<Vec<_>>>()?;
     let (binary, folder) = (program::binary(&this)?, folder()?);
     let mut report = Report::new("k8s");
     machine::note_load(&mut report)?;
     cluster::up(MACHINES)?;
     release::remove()?;
     for image in images {
-        cluster::load(&image?)?;
+        cluster::load(&image)?;
     }
     let agents = args.sessions.div_ceil(10);
     let release = Release::prepare(&binary, &folder, (args.helm, (args.sessions, agents)))?;
@@ -111,11 +140,21 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     report.figure("helm test", release.test()?.as_secs_f64(), "s");
     let done = live(args, &release, (&binary, &folder, agents), &mut report)?;
     told::tell(&mut report, &done, (&folder, !args.debug))?;
+    let checked = release.check_product(args.sessions);
+    record(&mut report, "search, reports, console, channel and erasure", checked.map(drop));
     if !args.keep {
         release.uninstall()?;
     }
     report.finish(&folder, args.verbose)?;
     Ok(report)
+}
+
+/// Records a failure as a missed limit, so that the run goes on and keeps its other results.
+fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
+    report.bounded(format!("{what}: failures"), f64::from(u8::from(result.is_err())), ("", Bound::Most(0.0)));
+    if let Err(error) = result {
+        report.note(format!("{what} FAILED: {error:#}"));
+    }
 }
 
 /// A load run through the Services.
@@ -151,11 +190,17 @@ fn live(
     let watch = (!args.debug).then(|| Watch::start(folder, pods)).transpose()?.flatten();
     let mut play = Play::of(load, Vec::new(), &folder.join("history.jsonl"))?;
     play.wait(Duration::from_secs(10))?;
-    let steps = if args.step.is_empty() { Step::value_variants() } else { &args.step };
     let mut done = Vec::new();
-    for step in steps {
+    for step in args.steps() {
         let from = unix();
-        step.happen(release, &mut play).with_context(|| format!("{step:?}"))?;
+        if let Err(error) = step.happen(release, &mut play) {
+            record(report, &format!("step {step:?}"), Err(error));
+            if pods::settle(step::NODES, &mut || play.alive()).is_ok() {
+                continue;
+            }
+            report.note("the release has not recovered, so the remaining steps are skipped");
+            break;
+        }
         // What was under way when all was well again belongs to it, and so does what its alerts say.
         let lasted = Duration::from_micros(unix() - from);
         play.wait(AFTER.max((alerts::EVALUATED + AFTER).saturating_sub(lasted)))?;
@@ -166,6 +211,6 @@ fn live(
     let (is_ok, words) = play.end()?;
     report.note(words);
     report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
-    ensure!(!done.is_empty(), "nothing was done");
+    ensure!(!done.is_empty(), "no step succeeded");
     Ok(done)
 }

@@ -1,6 +1,7 @@
 //! The release that is tested: a namespace that allows nothing it need not, Secrets, values, and what Helm is told. Never on a
 //! cluster that was not made here.
 
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -8,8 +9,9 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use serde_json::json;
 
+use super::product;
 use crate::cluster::{key, tls};
-use crate::k8s::cluster::place::kubeconfig;
+use crate::k8s::cluster::place::{OUTSIDE, kubeconfig};
 use crate::k8s::cluster::ready::kubectl;
 use crate::k8s::cluster::{self, store::Store};
 use crate::load::center;
@@ -22,6 +24,11 @@ pub const NAMESPACE: &str = "chat";
 pub const NAME: &str = "holdfast";
 /// What Helm waits for at most.
 const PATIENCE: &str = "5m";
+/// Nodes and edges do not start with fewer than 32 characters.
+const EDGE_SECRET: &str = "a-public-secret-for-the-edges-of-the-test";
+const _: () = assert!(EDGE_SECRET.len() >= 32);
+/// The port on the machine beside the nodes to which the channel sends.
+const PROVIDER_PORT: u16 = 7090;
 
 /// The release.
 pub struct Release {
@@ -53,7 +60,14 @@ impl Release {
         let binary = &self.binary;
         let file = self.folder.join("center.toml");
         center::write(binary, &file, (sessions, agents))?;
-        let center = std::fs::read_to_string(&file)? + &canaries(binary)?;
+        let (product_key, hash) = key::generate(binary)?;
+        std::fs::write(self.folder.join("product-key"), product_key)?;
+        let center = std::fs::read_to_string(&file)?
+            + &canaries(binary)?
+            + &product::configuration(&hash, provider()?);
+        let channel = self.folder.join("channel-secret");
+        std::fs::write(&channel, product::CHANNEL_SECRET)?;
+        secret("holdfast-secrets", &[(product::SECRET_NAME, &channel)])?;
         let (key, password) = (self.folder.join("key"), self.folder.join("password"));
         std::fs::write(&key, key::write(binary, center, &file)?)?;
         std::fs::write(&password, center::PASSWORD)?;
@@ -64,7 +78,7 @@ impl Release {
         std::fs::write(&seats, (1..=agents).map(each).collect::<String>())?;
         secret("holdfast-agents", &[("agents", &seats)])?;
         let word = self.folder.join("edge");
-        std::fs::write(&word, "create the edge secret")?;
+        std::fs::write(&word, EDGE_SECRET)?;
         secret("holdfast-edge", &[("secret", &word)])?;
         self.certificate("peer", &format!("{NAME}-peers.{NAMESPACE}.svc.cluster.local"))?;
         self.certificate("edge-peer", "edge")
@@ -87,6 +101,14 @@ impl Release {
         let said = String::from_utf8_lossy(&said.stdout).into_owned();
         ensure!(said.starts_with("generation 1,"), "the cluster was bootstrapped again: {said}");
         Ok(())
+    }
+
+    /// Runs the checks of [`product`] in the cluster's network, after load runs with so many conversations.
+    pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
+        let mut check = cluster::beside(&std::env::current_exe()?)?;
+        check.args(["k8s", "check-product", "--public", &service("public")?, "--staff", &service("staff")?]);
+        check.args(["--provider", &provider()?.to_string(), "--conversations", &conversations.to_string()]);
+        step::run("check the features", check.arg("--key-file").arg(self.folder.join("product-key")))
     }
 
     fn helm(&self, arguments: &[&str]) -> Command {
@@ -151,12 +173,20 @@ fn secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
 
 /// The address of a Service, without its name: a lost node may take half of those with it who answer names.
 pub fn address(door: &str) -> anyhow::Result<String> {
+    Ok(format!("http://{}", service(door)?))
+}
+
+/// The IP address and port of a Service.
+fn service(door: &str) -> anyhow::Result<String> {
     let service = format!("{NAME}-{door}");
     let what = "jsonpath={.spec.clusterIP}:{.spec.ports[0].port}";
     let said = kubectl(&["--namespace", NAMESPACE, "get", "service", &service, "--output", what]).output()?;
     ensure!(said.status.success(), "there is no Service {service}");
-    let address = String::from_utf8(said.stdout).context("no address")?;
-    Ok(format!("http://{address}"))
+    String::from_utf8(said.stdout).context("no address")
+}
+
+fn provider() -> anyhow::Result<SocketAddr> {
+    Ok(SocketAddr::new(OUTSIDE.parse()?, PROVIDER_PORT))
 }
 
 /// What somebody with a Cassandra of their own would write.
@@ -168,6 +198,8 @@ fn values() -> serde_json::Value {
             "contactPoints": ["cassandra"], "datacenter": "datacenter1", "replication": "datacenter1:1",
         },
         "center": {"secretName": "holdfast-center"},
+        "secrets": {"secretName": "holdfast-secrets"},
+        "publicUrl": "https://chat.example.com",
         "tls": {
             "peer": {
                 "from": "secret", "secretName": "holdfast-peer", "edgeSecretName": "holdfast-edge-peer",

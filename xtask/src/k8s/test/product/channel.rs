@@ -1,0 +1,70 @@
+//! Plays the middleware of an `open` channel: posts a customer's message, and receives the reply.
+
+use std::io::{BufReader, Read as _, Write as _};
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use aws_lc_rs::hmac;
+use serde_json::{Value, json};
+
+use super::{Args, eventually};
+use crate::bench::server::http::head;
+use crate::drill::Staff;
+
+/// The key of the channel's secret in the chart's `secrets.secretName`.
+pub const SECRET_NAME: &str = "channel";
+pub const CHANNEL_SECRET: &str = "a-public-secret-for-the-channel-of-the-test";
+const CUSTOMER: &str = "visitor-1";
+const REPLY: &str = "It ships today.";
+/// The longest request that the middleware reads, and how long it waits for it.
+const BODY_BYTES_MAX: u64 = 1 << 16;
+const READ_WITHIN: Duration = Duration::from_secs(10);
+
+/// The channel, with a queue that has no agents.
+pub(super) fn configuration(provider: SocketAddr) -> String {
+    format!(
+        "[queue.messages]\nunit = \"load\"\n\n\
+         [service.messages]\nunit = \"load\"\nqueue = \"messages\"\nasync = true\n\n\
+         [channel.partner]\nkind = \"open\"\nservice = \"messages\"\nurl = \"http://{provider}/\"\n\
+         signature = \"genesys-cloud\"\nsecret = \"file:{SECRET_NAME}\"\n"
+    )
+}
+
+pub(super) fn round_trip(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+    let listener = TcpListener::bind(args.provider).context("the middleware cannot listen")?;
+    listener.set_nonblocking(true)?;
+    let message =
+        json!({"text": "Where is my order?", "channel": {"messageId": "m-1", "from": {"id": CUSTOMER}}});
+    let key = hmac::Key::new(hmac::HMAC_SHA256, CHANNEL_SECRET.as_bytes());
+    let tag = hmac::sign(&key, message.to_string().as_bytes());
+    let signature = tag.as_ref().iter().fold("sha256=".to_owned(), |text, byte| format!("{text}{byte:02x}"));
+    let public = Staff::new(vec![args.public], String::new());
+    let answer = public.send("/channels/partner", ("x-hub-signature-256", &signature), Some(&message))?;
+    ensure!(answer.status == 200, "the webhook was rejected: {} {}", answer.status, answer.body);
+
+    let session =
+        eventually(|| staff.sessions("&service=messages")?.pop().context("the message has no conversation"))?;
+    staff.post(&format!("/v1/sessions/{session}/messages"), &json!({"id": "reply", "text": REPLY}))?;
+    eventually(|| {
+        let received = receive(&listener.accept().context("no request has arrived")?.0)?;
+        let is_reply = received["text"] == REPLY && received["channel"]["to"]["id"] == CUSTOMER;
+        ensure!(is_reply, "the last request is not the reply: {received}");
+        Ok(())
+    })?;
+    staff.post(&format!("/v1/sessions/{session}/close"), &json!({"id": "close"}))?;
+    Ok("a signed webhook started a conversation, and the reply reached the provider".to_owned())
+}
+
+/// Accepts one request, and returns its body.
+fn receive(mut stream: &TcpStream) -> anyhow::Result<Value> {
+    stream.set_read_timeout(Some(READ_WITHIN))?;
+    let mut reader = BufReader::new(stream);
+    let head = head(&mut reader)?.to_lowercase();
+    let length =
+        head.lines().find_map(|line| line.strip_prefix("content-length:")?.trim().parse::<u64>().ok());
+    let mut body = Vec::new();
+    reader.take(length.context("the request has no length")?.min(BODY_BYTES_MAX)).read_to_end(&mut body)?;
+    stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\nconnection: close\r\n\r\n")?;
+    Ok(serde_json::from_slice(&body)?)
+}

@@ -1,0 +1,172 @@
+//! Checks search, reports, the admin console, a messaging channel and erasure through the release's Services.
+//! They are reachable only from the cluster's network, so `k8s test` runs this as a separate process there.
+
+mod channel;
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use serde_json::{Value, json};
+
+use crate::bench::machine::{now, pause};
+use crate::bench::server::http::get;
+use crate::drill::Staff;
+pub use channel::{CHANNEL_SECRET, SECRET_NAME};
+
+/// The longest wait for background work.
+const PATIENCE: Duration = Duration::from_secs(120);
+/// Consecutive searches that must agree. Each has a new connection, so together they reach every node.
+const SEARCHES: usize = 20;
+/// The first word of every conversation of `holdfast load --synthetic`.
+const FIRST_WORD: &str = "0000000000";
+/// Selects the conversations of the load runs.
+const OF_LOAD: &str = "service=default";
+
+/// The listeners of a release with the tables of [`configuration`].
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// The public listener
+    #[arg(long, value_name = "IP:PORT")]
+    public: SocketAddr,
+    /// The staff listener
+    #[arg(long, value_name = "IP:PORT")]
+    staff: SocketAddr,
+    /// Where to receive the channel's outbound messages
+    #[arg(long, value_name = "IP:PORT")]
+    provider: SocketAddr,
+    /// The API key of a supervisor and admin
+    #[arg(long, value_name = "FILE")]
+    key_file: PathBuf,
+    /// The number of conversations in which the load runs have sent messages
+    #[arg(long, value_name = "N")]
+    conversations: u64,
+}
+
+/// The tables that the checks need, in addition to those of the load runs.
+pub fn configuration(key_hash: &str, provider: SocketAddr) -> String {
+    let key = "[key.product]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"load\"]";
+    format!("\n{key}\nkey_sha256 = \"{key_hash}\"\n\n{}", channel::configuration(provider))
+}
+
+type Check = fn(&Args, &Staff) -> anyhow::Result<String>;
+
+/// Runs every check, and fails if any did.
+pub fn run(args: &Args) -> anyhow::Result<()> {
+    let key = std::fs::read_to_string(&args.key_file).context("cannot read the API key")?;
+    let staff = Staff::new(vec![args.staff], key.trim().to_owned());
+    let checks: [(&str, Check); 5] = [
+        ("search", search),
+        ("reports", report),
+        ("admin console", console),
+        ("channel", channel::round_trip),
+        ("erasure", erasure),
+    ];
+    let mut failed = Vec::new();
+    for (name, check) in checks {
+        eprintln!("--- check: {name}");
+        let result = check(args, &staff).inspect_err(|_| failed.push(name));
+        eprintln!("    {}", result.unwrap_or_else(|error| format!("FAILED: {error:#}")));
+    }
+    ensure!(failed.is_empty(), "failed checks: {}", failed.join(", "));
+    Ok(())
+}
+
+/// Retries until `attempt` succeeds, and otherwise fails with its last error.
+fn eventually<T>(mut attempt: impl FnMut() -> anyhow::Result<T>) -> anyhow::Result<T> {
+    let began = now();
+    loop {
+        match attempt() {
+            Err(_) if began.elapsed() < PATIENCE => pause(Duration::from_millis(500)),
+            result => return result.with_context(|| format!("after {PATIENCE:?}")),
+        }
+    }
+}
+
+fn load_sessions(staff: &Staff) -> anyhow::Result<Vec<String>> {
+    staff.sessions(&format!("&{OF_LOAD}"))
+}
+
+/// The number of the load's conversations that a complete index finds.
+fn indexed(staff: &Staff, query: &str) -> anyhow::Result<u64> {
+    let page = staff.get(&format!("/v1/records?{OF_LOAD}&limit=1&{query}"))?;
+    ensure!(page["complete_from"].is_null(), "the index is being rebuilt");
+    page["total"].as_u64().with_context(|| format!("{query} has no total: {page}"))
+}
+
+/// Checks that every node's index has exactly the conversations of the records list, and returns their number.
+fn all_are_indexed(staff: &Staff) -> anyhow::Result<u64> {
+    let listed = load_sessions(staff)?.len() as u64;
+    for _ in 0..SEARCHES {
+        let found = indexed(staff, "channel=web")?;
+        ensure!(found == listed, "an index has {found} of {listed} conversations");
+    }
+    Ok(listed)
+}
+
+fn search(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+    eventually(|| {
+        let (listed, found) = (all_are_indexed(staff)?, indexed(staff, &format!("q={FIRST_WORD}"))?);
+        ensure!(
+            found >= args.conversations,
+            "the text is in {found} of {} conversations",
+            args.conversations
+        );
+        Ok(format!("all {listed} conversations are indexed, and {found} are found by their text"))
+    })
+}
+
+/// The UTC date on which a conversation started.
+fn start_date(staff: &Staff, session: Option<&String>) -> anyhow::Result<String> {
+    let record = staff.get(&format!("/v1/records/{}", session.context("there is no conversation")?))?;
+    let date = record["started"].as_str().and_then(|time| time.get(..10));
+    date.map(str::to_owned).with_context(|| format!("a record has no start time: {record}"))
+}
+
+fn report(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+    eventually(|| {
+        let sessions = load_sessions(staff)?;
+        let (from, to) = (start_date(staff, sessions.last())?, start_date(staff, sessions.first())?);
+        let query = format!("from={from}&to={to}&zone=UTC&{OF_LOAD}&metrics=started,answered");
+        let metrics = staff.get(&format!("/v1/statistics?{query}"))?["total"]["metrics"].take();
+        let is_complete =
+            metrics["started"] == sessions.len() && metrics["answered"].as_u64() >= Some(args.conversations);
+        ensure!(is_complete, "the report has {metrics} for {} conversations", sessions.len());
+        Ok(format!("the report counts {metrics}"))
+    })
+}
+
+fn console(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+    let page = get(args.staff, "/admin", None)?.body;
+    let scripts: Vec<&str> =
+        page.split(" src=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+    ensure!(scripts.iter().any(|script| script.contains("admin")), "/admin is not the console: {page}");
+    for script in &scripts {
+        get(args.staff, &format!("/{script}"), None)?;
+    }
+    let version =
+        staff.get("/v1/admin/config")?["version"].as_u64().context("the configuration has no version")?;
+    Ok(format!("the page, its {} scripts and configuration version {version} are served", scripts.len()))
+}
+
+fn erasure(_: &Args, staff: &Staff) -> anyhow::Result<String> {
+    let session = load_sessions(staff)?.pop().context("there is no conversation")?;
+    let (bearer, key) = (staff.bearer(), format!("erase-{session}"));
+    let headers = [("authorization", bearer.as_str()), ("idempotency-key", key.as_str())];
+    let body = json!({"session": session, "reference": "k8s-test", "confirmed_count": 1}).to_string();
+    let answer = staff.call("POST", "/v1/admin/erasures", &headers, Some(&body))?;
+    ensure!(answer.status < 300, "the request was rejected: {} {}", answer.status, answer.body);
+    let request: Value = serde_json::from_str(&answer.body)?;
+    let path = format!("/v1/admin/erasures/{}", request["id"].as_str().context("the request has no id")?);
+    eventually(|| {
+        let progress = staff.get(&path)?;
+        ensure!(progress["status"] == "complete" && progress["erased"] == 1, "the request is {progress}");
+        Ok(())
+    })?;
+    ensure!(staff.get(&format!("{path}/certificate"))?["certificate"].is_string(), "there is no certificate");
+    let (status, _) = staff.request(&format!("/v1/records/{session}/transcript"), None)?;
+    ensure!(status == 410, "the erased transcript has status {status} instead of 410");
+    let left = eventually(|| all_are_indexed(staff))?;
+    Ok(format!("one conversation is erased and certified, and {left} remain in the indexes"))
+}
