@@ -21,8 +21,8 @@ pub fn section<'a>(changelog: &'a str, version: &str) -> anyhow::Result<Section<
 }
 
 impl Section<'_> {
-    /// The text for a release page, which shows every line break and cannot resolve relative links. `files` is
-    /// the URL of the repository's root directory at the release's tag.
+    /// The text for a release page, which shows every line break and cannot resolve relative links. `files`
+    /// is the URL of the repository's root directory at the release's tag.
     pub fn notes(&self, files: &str) -> String {
         let mut parts = unwrap_lines(self.body).split("](").map(str::to_owned).collect::<Vec<_>>();
         for link in parts.iter_mut().skip(1) {

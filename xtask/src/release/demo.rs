@@ -14,7 +14,7 @@ use crate::bench::server::http::{self, Client};
 use crate::k8s::image::program::said;
 use crate::load::node;
 
-/// Longest wait for readiness and for an offer. A debug build needs minutes for the sample data on a busy machine.
+/// Longest wait for readiness and for an offer. A debug build generates the sample data slowly.
 const TIMEOUT: Duration = Duration::from_secs(600);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const QUESTION: &str = "Where is my order?";

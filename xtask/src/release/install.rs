@@ -18,7 +18,7 @@ pub struct Args {
     /// Build without optimizations, which is several times quicker
     #[arg(long)]
     debug: bool,
-    /// Build in this directory and keep it, so that later runs reuse the dependencies [default: a temporary one]
+    /// Build in this directory, so that later runs reuse the dependencies [default: a temporary one]
     #[arg(long, value_name = "DIR")]
     target_dir: Option<PathBuf>,
 }
