@@ -66,8 +66,8 @@ longest pause in the window. All figures are in takeover.json and rounds.json in
 setup has a subdirectory with a chart (takeover.svg), the history and the node logs. To use an existing
 Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a limit is missed or the verdict is not ok.
 
-During each fault, every node also owns a bot flow, a parked chat and a channel conversation, which are verified
-afterwards. Channels need the provider simulator beside --binary; the summary names what was skipped.
+During each fault, every node also owns a bot flow, a parked chat and a channel conversation, which are
+verified afterwards. Channels need the provider simulator beside --binary; the summary lists any skips.
 
 Examples:
   cargo xtask drill takeover

@@ -13,7 +13,8 @@ const TIGHTENED: [&str; 10] = [
     "takeover kill-leader owned=50 client=50 other=50 reconnected=50 all=50 fails: other-failure no-ack",
     "takeover stop owned=900 client=1500 other=any reconnected=any all=900 fails: no-ack no-rejoin no-victim",
     "takeover busy owned=any client=any other=any reconnected=any all=any fails: no-ack eviction storm",
-    "takeover store-hangs owned=any client=any other=any reconnected=any all=any fails: no-ack eviction storm",
+    "takeover store-hangs owned=any client=any other=any reconnected=any all=any fails: no-ack eviction \
+     storm",
     "takeover-3-servers kill-follower owned=50 client=50 other=any reconnected=50 all=50 fails: no-ack",
     "takeover-3-servers kill-leader owned=50 client=50 other=57 reconnected=50 all=50 fails: other-failure \
      no-ack",

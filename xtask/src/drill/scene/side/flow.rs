@@ -73,7 +73,7 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     verify(&clients.events(chat)?, turns)
 }
 
-/// Every message is stored once and in order, each question and the bot's step ended once, and so did the chat.
+/// Every message is stored once and in order, and each step and the chat ended once.
 fn verify(events: &[Value], turns: u32) -> anyhow::Result<()> {
     let of_type = |name: &'static str| events.iter().filter(move |event| event["type"] == name);
     let stored: Vec<_> = of_type("message").map(|event| text(&event["text"])).collect();
