@@ -16,7 +16,7 @@ concurrency:
 
 env:
   RUSTUP_TOOLCHAIN: "1.95"
-  HOLDFAST_CACHE: /home/runner/.cache/holdfast
+  HOLDFAST_CACHE: /var/tmp/holdfast-cache
 
 jobs:
   check:
