@@ -22,7 +22,7 @@ pub fn configuration(simulator: &Simulator) -> anyhow::Result<String> {
         writeln!(text, "{}", simulator.text(&format!("config?service=messages&channel={channel}"), None)?)?;
     }
     text.push_str(&simulator.text("config/consumer", None)?);
-    writeln!(text, "events = [\"created\", \"message\"]\nservices = [\"messages\"]")?;
+    writeln!(text, "events = [\"message\"]\nservices = [\"messages\"]")?;
     Ok(text)
 }
 

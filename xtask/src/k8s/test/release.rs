@@ -105,7 +105,8 @@ impl Release {
 
     /// Runs the checks of [`product`] in the cluster's network, after load runs with so many conversations.
     pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
-        let mut check = cluster::beside(&std::env::current_exe()?)?;
+        // Unlike its path, this still names the running program after a rebuild.
+        let mut check = cluster::beside(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
         check.args(["k8s", "check-product", "--public", &service("public")?, "--staff", &service("staff")?]);
         check.args(["--provider", &provider()?.to_string(), "--conversations", &conversations.to_string()]);
         step::run("check the features", check.arg("--key-file").arg(self.folder.join("product-key")))
