@@ -13,12 +13,13 @@ use crate::agent::event::AgentAct;
 use crate::limits;
 use crate::runtime::Real;
 use crate::session::RecordState;
+use crate::shard::api::request::Request;
 use crate::shard::api::{Mailbox, RecordQuery};
 use crate::shard::history::records::month;
 use crate::shard::tests::life::{Clock, Node, accepted, auditor, center, customer, live};
 use crate::shard::tests::list::{listed, pass_through, until};
 use crate::store::changes::{self, Change, ChangeState, FeedScan, Subject};
-use crate::store::journal::{keys, record};
+use crate::store::journal::{Epoch, keys, record};
 use crate::store::reading;
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{Options, open_at};
@@ -113,6 +114,8 @@ fn a_session_stays_listed_until_a_row_covers_it_and_loading_it_writes_no_further
     disk.kill();
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
+        // An owner that has not read its list cannot know that the journal was dormant, and repeats the row.
+        node.router.send(Request::Recovered { shard: 0, epoch: Epoch(0) }).await.unwrap();
         // A duplicate makes the new owner claim and list the journal, but adds no event.
         assert!(accepted(&node.say(&customer(), session, ("m1", None, "hello")).await).1);
         become_dormant(&node, &clock, session).await;
