@@ -3,6 +3,7 @@
 
 use std::collections::VecDeque;
 use std::sync::Arc;
+use std::task::{Context, Poll};
 use std::time::Duration;
 
 use axum::extract::ws::{Message, Utf8Bytes, WebSocket};
@@ -12,6 +13,7 @@ use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};
 use super::jobs::{self, Done, Jobs};
 use super::render::Out;
+use super::seldom::Seldom;
 use super::socket::{self, End};
 use super::watches::Subscriptions;
 use crate::edge::ApiState;
@@ -192,21 +194,34 @@ impl Connection {
         let mut heard = runtime.monotonic();
         let mut timer = runtime.sleep(self.pause());
         let mut lapsed = self.lapsed();
+        let seldom = Seldom::default();
         loop {
-            let reading = self.reads();
+            let (reading, was) = (self.reads(), self.leaving);
+            let mut poll_rare = |cx: &mut Context<'_>| {
+                if was == Leaving::No && leaving.as_mut().poll(cx).is_ready() {
+                    Poll::Ready(Turn::Leaving)
+                } else if was < Leaving::Stopping && stopping.as_mut().poll(cx).is_ready() {
+                    Poll::Ready(Turn::Stopping)
+                } else if timer.as_mut().poll(cx).is_ready() {
+                    Poll::Ready(Turn::Timer)
+                } else {
+                    lapsed.as_mut().poll(cx).map(Turn::Lapsed)
+                }
+            };
             let turn = tokio::select! {
                 Some(delivery) = inbox.recv() => Turn::Delivery(delivery),
                 Some(done) = self.jobs.next(), if !self.jobs.is_empty() => Turn::Done(Box::new(done)),
                 frame = socket.next(), if reading => Turn::Frame(frame),
-                () = &mut leaving, if self.leaving == Leaving::No => Turn::Leaving,
-                () = &mut stopping, if self.leaving < Leaving::Stopping => Turn::Stopping,
-                () = &mut timer => Turn::Timer,
-                lapse = &mut lapsed => Turn::Lapsed(lapse),
+                turn = std::future::poll_fn(|cx| seldom.poll(cx, &mut poll_rare)) => turn,
             };
+            if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.is_empty() {
+                // The other shards of the same commit publish first, so that their events share one write.
+                tokio::task::yield_now().await;
+            }
             if matches!(turn, Turn::Frame(_)) || !reading {
                 heard = runtime.monotonic();
             }
-            let (was, is_tick) = (self.leaving, matches!(turn, Turn::Timer));
+            let is_tick = matches!(turn, Turn::Timer);
             let silent = if is_tick { runtime.monotonic().saturating_sub(heard) / 1_000_000 } else { 0 };
             let result = self.take(turn, inbox, silent);
             if self.leaving != was || is_tick {

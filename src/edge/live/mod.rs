@@ -10,6 +10,7 @@ pub mod follows;
 pub mod frames;
 pub mod jobs;
 pub mod render;
+mod seldom;
 pub mod socket;
 pub mod watches;
 

@@ -53,6 +53,12 @@ impl Subscriptions {
         self.0.len() >= WATCHES
     }
 
+    /// Whether several sessions are watched.
+    #[must_use]
+    pub fn are_several(&self) -> bool {
+        self.0.len() > 1
+    }
+
     /// Whether a session is watched.
     #[must_use]
     pub fn holds(&self, session: SessionId) -> bool {

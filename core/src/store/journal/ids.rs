@@ -32,7 +32,7 @@ pub enum IdLookup {
 /// The hash of an id in the scope of its sender; never 0.
 #[must_use]
 pub fn hash(sender: &str, id: &str) -> u64 {
-    let text = format!("{sender}\u{0}{id}");
+    let text = [sender, "\0", id].concat();
     xxh3_64(text.as_bytes()).max(1)
 }
 
@@ -66,8 +66,11 @@ impl Ids {
     #[must_use]
     pub fn look_up(&self, hash: u64, after: Option<Seq>) -> IdLookup {
         let (early, late) = self.hashes.as_slices();
-        let place = late.iter().rposition(|known| *known == hash).map(|at| at + early.len());
-        let place = place.or_else(|| early.iter().rposition(|known| *known == hash));
+        // Nearly every id is new, and `contains` compares several hashes at a time.
+        let find = |hashes: &[u64]| {
+            hashes.contains(&hash).then(|| hashes.iter().rposition(|known| *known == hash)).flatten()
+        };
+        let place = find(late).map(|at| at + early.len()).or_else(|| find(early));
         match (place, after) {
             (Some(at), _) => IdLookup::Perhaps(Seq(self.first().0 + at as u64)),
             (None, Some(after)) if after.0 + 1 < self.first().0 => IdLookup::Before(after),

@@ -36,10 +36,11 @@ impl Worker {
             let key = journal.key();
             return self.wait(async move { Completion::Dormancy(key, DormancyStep::Unlisted) });
         }
+        if now < journal.used.plus(limits::DORMANT_AFTER) && !Self::waits_only_for_webhooks(journal) {
+            return;
+        }
         let wake = self.machine_wake(journal);
         let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_AHEAD)) || self.is_retry_near(journal);
-        let is_unused =
-            now >= journal.used.plus(limits::DORMANT_AFTER) || Self::waits_only_for_webhooks(journal);
         let is_needed = match &journal.machine {
             Machine::Session(session, _) => {
                 !session.effects().is_empty() || self.pending_identification(session).is_some()
@@ -50,7 +51,7 @@ impl Worker {
         // The deadline is in the journal's time, but a wake-up fires by the wall clock.
         let clock_differs =
             wake.is_some() && journal.clock_offset.abs_diff(self.clock_offset) > limits::CLOCK_ASLEEP;
-        if !is_unused || soon || is_needed || clock_differs {
+        if soon || is_needed || clock_differs {
             return;
         }
         if journal.window.claimed() != Part::Stored {

@@ -37,6 +37,7 @@ mod flusher;
 mod group;
 mod key;
 mod memory;
+mod pace;
 mod queue;
 mod reader;
 mod stats;

@@ -37,6 +37,8 @@ struct State<T> {
     entries: VecDeque<(T, Weight)>,
     weight: Weight,
     waiters: usize,
+    /// The number of entries that wakes a waiting thread.
+    wanted: usize,
     closed: bool,
 }
 
@@ -53,7 +55,8 @@ pub(super) enum Taken<T> {
 
 impl<T> Queue<T> {
     pub(super) fn new(bound: Weight) -> Self {
-        let state = State { entries: VecDeque::new(), weight: Weight::default(), waiters: 0, closed: false };
+        let (entries, weight) = (VecDeque::new(), Weight::default());
+        let state = State { entries, weight, waiters: 0, wanted: 1, closed: false };
         Self { state: Mutex::new(state), filled: Condvar::new(), bound }
     }
 
@@ -69,12 +72,27 @@ impl<T> Queue<T> {
         }
         state.entries.push_back((entry, weight));
         state.weight = after;
-        let wake = state.waiters > 0;
+        let wake = state.waiters > 0 && state.entries.len() >= state.wanted;
         drop(state);
         if wake {
             self.filled.notify_one();
         }
         Ok(())
+    }
+
+    /// Waits until `wanted` entries are queued, but no longer than `within`. Only for a queue with one consumer.
+    pub(super) fn gather(&self, wanted: usize, within: Duration) {
+        let mut state = self.state.lock();
+        if state.entries.len() < wanted && !state.closed {
+            (state.waiters, state.wanted) = (1, wanted);
+            self.filled.wait_for(&mut state, within);
+            (state.waiters, state.wanted) = (0, 1);
+        }
+    }
+
+    /// The number of queued entries.
+    pub(super) fn count(&self) -> usize {
+        self.state.lock().entries.len()
     }
 
     /// Takes what waits, up to `most` but at least one entry; waits up to `patience` (`None`: for ever) if there is none.
@@ -90,7 +108,7 @@ impl<T> Queue<T> {
             }
             state.waiters -= 1;
         }
-        let mut taken = Vec::new();
+        let mut taken = Vec::with_capacity(state.entries.len().min(most.ops));
         let mut weight = Weight::default();
         while let Some((_, next)) = state.entries.front() {
             let after = weight.plus(*next);

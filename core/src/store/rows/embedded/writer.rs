@@ -13,7 +13,7 @@ use super::file::wal::{Fit, Wal};
 use super::group::{Group, Job, Progress};
 use super::memory::{Changes, Frozen};
 use super::queue::{Taken, Weight};
-use super::{Shared, now};
+use super::{Shared, now, pace};
 use crate::limits;
 use crate::store::rows::{FenceKey, Mutation, Refused, Table, fences};
 
@@ -27,6 +27,8 @@ pub(super) struct Writer {
     progress: Progress,
     space: Space,
     wal: Wal,
+    /// The number of writes that the next commit waits for.
+    wanted: usize,
 }
 
 /// Whether the writer goes on.
@@ -42,12 +44,16 @@ struct Ended;
 impl Writer {
     pub(super) fn new(shared: Arc<Shared>, wal: Wal) -> Self {
         let space = Space::new(shared.options.reserve_bytes);
-        Self { shared, group: Group::default(), progress: Progress::default(), space, wal }
+        Self { shared, group: Group::default(), progress: Progress::default(), space, wal, wanted: 0 }
     }
 
     /// Works until the queue is closed and empty, or the store failed for good.
     pub(super) fn run(mut self) {
-        while self.step() == Step::Next {}
+        while self.step() == Step::Next {
+            if self.wanted > 1 && self.group.deletions.is_empty() {
+                self.shared.writes.gather(std::mem::take(&mut self.wanted), pace::GATHER_WITHIN);
+            }
+        }
         // Whoever still comes is told at once.
         self.shared.writes.close();
         self.group.fail("the store has shut down");
@@ -187,6 +193,7 @@ impl Writer {
         let weight = self.group.weight();
         self.shared.stats.committed(weight.ops as u64, weight.bytes as u64, now() - began);
         self.note_fences();
+        self.wanted = pace::wanted(self.group.jobs.len(), self.shared.writes.count());
         self.group.complete(&mut self.progress);
     }
 

@@ -1,0 +1,47 @@
+//! Decides how many writes a commit waits for. A sync costs as much CPU time as several messages, and small
+//! commits keep every other stage of a send from batching its work too. Pure: it has no clock and no lock.
+
+use std::time::Duration;
+
+/// The longest time for which a commit waits for further writes.
+pub(super) const GATHER_WITHIN: Duration = Duration::from_micros(1_000);
+
+/// The share of the concurrent writers to wait for, as a fraction. The others keep the CPUs busy during the
+/// sync.
+const SHARE: (usize, usize) = (4, 5);
+
+/// The number of writes that the next commit waits for.
+///
+/// The `committed` writes of the last commit and those that were `waiting` when it ended were in flight at the
+/// same time, so there are at least that many writers. One or two writers never wait.
+pub(super) const fn wanted(committed: usize, waiting: usize) -> usize {
+    (committed + waiting) * SHARE.0 / SHARE.1
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The size of successive commits, if each writer returns before the wait ends.
+    fn commits(writers: usize, arriving_per_sync: usize) -> impl Iterator<Item = usize> {
+        std::iter::successors(Some(1), move |committed| {
+            let waiting = arriving_per_sync.min(writers - committed);
+            Some(wanted(*committed, waiting).max(waiting).max(1))
+        })
+    }
+
+    #[test]
+    fn one_or_two_writers_never_wait() {
+        for (committed, waiting) in [(1, 0), (1, 1), (2, 0)] {
+            assert!(wanted(committed, waiting) <= 1);
+        }
+    }
+
+    #[test]
+    fn commits_grow_under_load_but_never_wait_for_all_writers() {
+        assert!(commits(100, 10).nth(20).unwrap() > 30);
+        for writers in 2..200 {
+            assert!(commits(writers, 10).take(50).all(|size| size < writers));
+        }
+    }
+}
